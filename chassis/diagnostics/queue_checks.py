@@ -11,7 +11,6 @@ from chassis.diagnostics import next_steps
 from chassis.diagnostics.backlogs import find_age
 from chassis.diagnostics.findings import Finding, State
 from chassis.diagnostics.process_status import ProcessStatus, parse_time
-from chassis.observability import statusz
 from chassis.relay.queue_depths import WINDOW
 from chassis.util import clock
 from onehall.contracts import topology
@@ -54,10 +53,6 @@ def about_each_queue(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     events. If a service has several replicas of it, only the one that publishes reports the queues."""
     known = list(statuses)
     running = {each.process for each in known if each.status}
-    conflicts: set[str] = set()
-    for process in known:
-        if process.status:
-            conflicts.update(process.status.get(statusz.CONFLICTS, ()))
     for each in known:
         status = each.status or {}
         for queue in status.get("queues", ()):
@@ -65,7 +60,7 @@ def about_each_queue(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
                 step = next_steps.inspect_server("broker")
                 yield Finding(State.UNSEEN, "queue-uncounted", {"queue": queue["queue"]}, parse_time(queue["at"]), step)
             else:
-                yield _about_queue(queue, running, has_conflict=queue["queue"] in conflicts)
+                yield _about_queue(queue, running)
     leaders = {each.process for each in known if each.status and "queues" in each.status}
     for source in topology.publishers():
         if f"relay-{source}" not in leaders:
@@ -73,7 +68,7 @@ def about_each_queue(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
             yield Finding(State.UNSEEN, "queues-unseen", {"source": source}, next="onehall doctor")
 
 
-def _about_queue(queue: Mapping[str, Any], running: set[str], *, has_conflict: bool = False) -> Finding:
+def _about_queue(queue: Mapping[str, Any], running: set[str]) -> Finding:
     name, count, dead = str(queue["queue"]), int(queue["waiting"]), int(queue["dead"])
     since = parse_time(queue["since"])
     if since and (empty_at := parse_time(queue.get("empty_at"))):
@@ -89,8 +84,6 @@ def _about_queue(queue: Mapping[str, Any], running: set[str], *, has_conflict: b
     if not is_late and not (dead and is_ours):
         return Finding(State.WELL, "queue-well", values, since, says=tuple(says), more=more)
     says += ["queue.untaken"] if count and not queue["in_hand"] else []
-    if dead and has_conflict:
-        says.append("queue.conflict")
     if is_ours:
         code = "queue-late" if is_late else "queue-dead-letters"
         step = _step_for(name, reader, is_gone=is_late and reader not in running, has_dead=bool(dead))

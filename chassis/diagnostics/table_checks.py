@@ -34,6 +34,9 @@ RPC_SECONDS: Final = 4.0
 
 STORED_UNSEEN: Final = Finding(State.UNSEEN, "stored-unseen")
 
+_CONFLICTS: Final = text(
+    "SELECT source, count(*), min(noticed_at) FROM inbox_conflicts GROUP BY source ORDER BY source"
+)
 # `onehall doctor` may have other settings than the services. An unset one has the fingerprint of the empty value
 _HAS_PLACES_FILE: Final = text(
     "SELECT settings ->> 'ONEHALL_PLACES_FILE' <> settings ->> '' FROM process_starts WHERE process = :process"
@@ -89,10 +92,22 @@ class Inspection:
 
 def list_common(service: str) -> list[Check]:
     """Return the checks of the tables that the chassis keeps in this service's database."""
-    checks = [Check(partial(_find_late_events, service), Finding(State.UNSEEN, "events-unseen", {"service": service}))]
+    checks = [Check(partial(_check_events, service), Finding(State.UNSEEN, "events-unseen", {"service": service}))]
     if service in GATED_SERVICES:
         checks.append(Check(find_unfinished_upgrade))
     return checks
+
+
+def _check_events(service: str, session: Session) -> list[Finding]:
+    return [*_find_late_events(service, session), *_find_lost_commits(service, session)]
+
+
+def _find_lost_commits(service: str, session: Session) -> list[Finding]:
+    found = []
+    for source, count, since in session.execute(_CONFLICTS):
+        values = {"service": service, "source": source, "count": count}
+        found.append(Finding(State.WRONG, "commits-lost", values, since))
+    return found
 
 
 def _find_late_events(service: str, session: Session) -> list[Finding]:

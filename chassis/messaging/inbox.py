@@ -7,6 +7,7 @@ table until the event before it was handled.
 
 The cursor also has the id of its event. Another event with the same sequence is a conflict: the publisher's database
 has lost commits, and has given the sequence again. Below the cursor, such an event looks like a duplicate.
+Conflicts are kept for `onehall doctor` until an operator clears them.
 """
 
 from __future__ import annotations
@@ -63,6 +64,10 @@ _PARK = text(
     "INSERT INTO inbox_parked (source, subject, sequence, body) VALUES (:source, :subject, :sequence, :body)"
     " ON CONFLICT DO NOTHING"
 )
+_SAVE_CONFLICT = text(
+    "INSERT INTO inbox_conflicts (source, subject, sequence) VALUES (:source, :subject, :sequence)"
+    " ON CONFLICT DO NOTHING"
+)
 _READY = text(
     "SELECT parked.body FROM inbox_parked AS parked JOIN inbox_cursor AS cursor USING (source, subject)"
     " WHERE parked.sequence <= cursor.sequence + 1"
@@ -90,6 +95,7 @@ def receive(session: Session, envelope: Envelope, handler: Handler) -> Receipt:
         return Receipt(Outcome.DONE)
     done, done_id = session.execute(_LOCK, key).one()
     if envelope.sequence == done and done_id not in (None, envelope.id):
+        session.execute(_SAVE_CONFLICT, key)
         return Receipt(Outcome.CONFLICT)
     if envelope.sequence <= done:
         return Receipt(Outcome.DUPLICATE)

@@ -32,9 +32,6 @@ null if the process has not read that clock."""
 COUNTERS = "counters"
 """The entry that says how much work the process has done since it started (`chassis.observability.counters`)."""
 
-CONFLICTS = "conflicts"
-"""The entry with the queues in which the process has met a sequence conflict (`chassis.messaging.inbox`)."""
-
 DISK_FREE = "disk_free"
 """The entry that says what is free on the disk of the process (`chassis.observability.disk_space.FreeSpace`)."""
 

@@ -34,7 +34,7 @@ from nameko.extensions import Entrypoint, SharedExtension
 from chassis.messaging import inbox, retry_headers
 from chassis.messaging.amqp_channel import ConfirmingChannel, ResilientConsumer
 from chassis.messaging.kombu_connection import Connection
-from chassis.observability import dependency_health, metrics, statusz
+from chassis.observability import dependency_health, metrics
 from chassis.runtime.extensions import HttpServer, ServiceDatabase
 from chassis.util import clock, failpoints
 from chassis.util.batching import Batcher
@@ -79,7 +79,6 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         self._channels: dict[str, ConfirmingChannel] = {}
         self._last_iteration = time.monotonic()
         self._in_flight: dict[Message, float] = {}
-        self._conflicts: set[str] = set()
 
     def setup(self) -> None:
         service = self.container.service_name
@@ -91,7 +90,6 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         self._batcher = Batcher(self._handle, self.container.max_workers, self._in_greenlet)
         for queue in self.queues:
             metrics.consumer_events.labels(service, queue.source, _DEAD)
-        statusz.add_entry(statusz.CONFLICTS, lambda: sorted(self._conflicts))
         self.http.add_check("/healthz", self.is_alive)
         # `identity` counts as ready while it waits for a queue that the relay of a new version declares, because people
         # must be able to sign in
@@ -332,7 +330,6 @@ class EventConsumer(SharedExtension, ResilientConsumer):
             envelope.id,
             queue.source,
         )
-        self._conflicts.add(queue.name)
         reject = functools.partial(self._channel_of(message).reject, message)
         self._move(queue, message, queue.dead, 0, _CONFLICT_ERROR, refused=reject)
 

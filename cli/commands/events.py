@@ -16,7 +16,7 @@ from chassis.db.database import Database
 from chassis.messaging import dead_letter_discard, dead_letters, subscriptions
 from chassis.messaging.dead_letters import DeadLetter, DeadLetters, Filter
 from chassis.messaging.inbox import PredecessorMissing
-from cli.commands import queues, replays
+from cli.commands import queues, replays, sequence_conflicts
 from cli.common import existence_checks
 from cli.common.settings_and_databases import broker_uri
 from cli.common.suggestions import did_you_mean
@@ -138,6 +138,8 @@ def discard(subscriber: str | None, filters: Filter, everything: bool) -> None:
 events.add_command(queues.queues)
 events.add_command(replays.replay)
 events.add_command(replays.list_replays)
+events.add_command(sequence_conflicts.list_conflicts)
+events.add_command(sequence_conflicts.clear_conflicts)
 
 
 @events.command("list-parked")

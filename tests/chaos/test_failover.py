@@ -169,4 +169,4 @@ def test_operators_are_told_before_and_after_a_lagging_standby_is_promoted(clust
         properties = wait_until("the conflict is a dead letter", lambda: channel.basic_get(dead)[1])
     assert properties.headers[retry_headers.ERROR] == "SequenceConflict"
     assert "A forced promotion" in run_doctor(platform)["replication"]["next"]
-    wait_until("doctor names the cause", lambda: "has lost commits" in str(run_doctor(platform).get("notify.cases")))
+    wait_until("doctor names the cause", lambda: "has lost commits" in str(run_doctor(platform)))

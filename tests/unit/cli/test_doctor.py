@@ -263,18 +263,6 @@ def test_the_oldest_event_stays_the_oldest_while_others_are_published():
     assert poll(QueueCounts(ready=40, unacked=10), NOW, 90_200) == NOW, "a program takes them"
 
 
-@pytest.mark.parametrize(
-    ("dead", "conflicts", "is_named"),
-    [(1, ["notify.cases"], True), (1, ["notify.rating"], False), (0, ["notify.cases"], False)],
-)
-def test_dead_letters_of_a_sequence_conflict_are_reported_as_lost_commits(dead, conflicts, is_named):
-    depths = Depths()
-    depths.record("notify.cases", QueueCounts(dead=dead), datetime.now(UTC))
-    statuses = [status_of("relay-cases", queues=depths.snapshot()), status_of("notify", conflicts=conflicts)]
-    line = by_name(queue_checks.about_each_queue(statuses))["notify.cases"]
-    assert ("has lost commits" in line.says) is is_named
-
-
 def test_an_old_event_has_waited_only_since_its_queue_was_empty():
     depths = Depths()
     last_year = NOW - timedelta(days=365)

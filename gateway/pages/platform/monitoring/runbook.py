@@ -25,6 +25,7 @@ _ENTRY_BY_CODE: Final = {
     "certificates-unseen": "CertificateUnread",
     "clock-differs": "ScheduledEventsLate",
     "clock-not-databases": "ScheduledEventsLate",
+    "commits-lost": "a-forced-promotion",
     "database-fails": "DatabaseNotWritable",
     "database-locked": "a-lock-in-a-database",
     "database-read-only": "DatabaseNotWritable",
