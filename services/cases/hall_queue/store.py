@@ -29,6 +29,7 @@ from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.pipelining import with_next
 from chassis.domain.working_days import start_of
+from services.cases.rules.series_floor import ticket_floor_name
 
 DAY_END: Final = "hall-day-end"
 
@@ -89,6 +90,8 @@ class Day:
     calls: dict[str, int]
     closed: bool
     visits: dict[str, list[float]] = field(default_factory=dict)
+    floor: int = 0
+    """What is added to the tickets' numbers on the day of a restore. Only `lock_day` reads it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,7 +152,8 @@ _MAY_OVERTAKE: Final = "priority OR starts_at IS NOT NULL"
 _LOCK = text(
     "INSERT INTO hall_days (hall, day) VALUES (:hall, :day)"
     " ON CONFLICT (hall, day) DO UPDATE SET version = hall_days.version + 1"
-    " RETURNING hall, day, version, numbers, calls, closed, visits"
+    " RETURNING hall, day, version, numbers, calls, closed, visits,"
+    " coalesce((SELECT last FROM result_numbers WHERE series = :floor), 0) AS floor"
 )
 _CALLS = select(hall_days.c.calls).where(text(_OF_DAY))
 _GET = select(tickets).where(tickets.c.id == bindparam("ticket"))
@@ -170,7 +174,8 @@ _COUNT = text(f"SELECT line, count(*) {_WAITING} GROUP BY line")
 
 def lock_day(session: Session, hall: str, day: date) -> Day:
     """Lock a hall's day and increment its version. The first lock schedules the day's end."""
-    locked = Day(**session.execute(_LOCK, {"hall": hall, "day": day}).mappings().one())
+    values = {"hall": hall, "day": day, "floor": ticket_floor_name(day)}
+    locked = Day(**session.execute(_LOCK, values).mappings().one())
     if locked.version == 1:
         data = {"hall": hall, "day": day.isoformat()}
         job_scheduler.at(session, start_of(day + timedelta(days=1)), DAY_END, f"{hall} {day}", data)

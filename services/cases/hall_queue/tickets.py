@@ -97,7 +97,7 @@ def _next_number(tx: Transaction, day: Day, letter: str) -> str:
     if day.numbers[letter] > MAX_NUMBER:
         raise ActionNotAllowed("take_ticket", "full")
     store.save_counts(tx.session, day)
-    return f"{letter}{day.numbers[letter]:03}"
+    return f"{letter}{day.floor + day.numbers[letter]:03}"
 
 
 def set_priority(tx: Transaction, number: str, priority: bool) -> None:

@@ -1,21 +1,27 @@
-"""After a restore, no case number and no result number is issued a second time."""
+"""After a restore, no number of a case, a result or a queue ticket is issued a second time."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import closing
-from datetime import date
+from datetime import date, timedelta
 
 import psycopg2
 import pytest
 
 from chassis.db.database import Database
+from chassis.migrate import migrate
 from chassis.util import clock
 from cli.common.number_series import MAX_SKIP, HighWaterMarks, skip_numbers
+from cli.local import database
 from cli.local.platform import Platform
 from services.cases.documents.results import numbering
+from services.cases.hall_queue import store as queue_store
+from services.cases.hall_queue import tickets
 from services.cases.rules.case_number import filing_day, parts_of
+from tests.released.release_data import restore
 from tests.support.cases.transactions import transaction
+from tests.support.repository import ROOT
 from tests.support.servers.old_schemas import empty_database, new_database
 
 OLD, NEW, YEARLESS = "A{year}-{count:6}", "B{year}-{count:6}", "C-{count}"
@@ -107,9 +113,32 @@ def test_a_count_out_of_range_changes_nothing(series: Series, count: int) -> Non
     assert series.next_of_all() == [8, 2, 1, 1]
 
 
-def test_a_schema_without_result_numbers_skips_case_numbers(servers: Platform) -> None:
-    with empty_database(servers) as url, closing(psycopg2.connect(url)) as connection, connection.cursor() as cursor:
-        cursor.execute("CREATE SEQUENCE case_serial")
-        assert not skip_numbers(connection, 500).has_result_series
-        cursor.execute("SELECT nextval('case_serial')")
-        assert cursor.fetchone() == (502,)
+def test_todays_tickets_continue_in_a_new_thousand_after_each_restore(series: Series) -> None:
+    today = filing_day(clock.now())
+
+    def next_ticket(day: date) -> str:
+        with series.database.transaction() as session:
+            return tickets._next_number(transaction(session), queue_store.lock_day(session, "hall", day), "A")
+
+    assert next_ticket(today) == "A001"
+    first = series.skip(500)
+    assert next_ticket(today) == "A1002"
+    series.load_backup()
+    series.skip(500, first)
+    assert next_ticket(today) == "A2003"
+    assert next_ticket(today + timedelta(days=1)) == "A001"
+
+
+def test_the_gap_in_a_backup_without_result_numbers_outlasts_the_migrations(
+    servers: Platform, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with empty_database(servers) as url:
+        restore(url, ROOT / "tests/released/0.3/cases.sql.xz")
+        administration = (servers.ports["database"], servers.secret["database"], url.rpartition("/")[2])
+        with closing(database.connect(*administration)) as connection:
+            skip_numbers(connection, 500)
+            last_case = skip_numbers(connection, 100).cases
+        monkeypatch.setenv("ONEHALL_CASES_DATABASE_URL", url)
+        migrate("cases")
+        assert last_case > 600
+        assert Series(url).next_of_all() == [last_case + 1, 601, 601, 601]
