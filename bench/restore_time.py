@@ -92,7 +92,7 @@ def _grow(platform: Platform, first: int, end: int) -> None:
 
 def add_events_and_documents(url: str, files: Path, documents: int) -> None:
     """Give each case that has none its events, and so many of the newest cases a document in the folder `files`."""
-    part = uuid.uuid4().hex
+    part = f"{0:012}-{uuid.uuid4().hex[:16]}"
     with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
         cursor.execute(_EVENTS, {"bytes": EVENT_BYTES})
         cursor.execute(_DOCUMENTS, {"bytes": len(DOCUMENT), "part": part, "count": documents})

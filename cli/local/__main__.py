@@ -324,12 +324,13 @@ _KEYS_FOLDER = click.option(
 @_of_platform
 @_BACKUP_FOLDER
 @_KEYS_FOLDER
-def backup(platform: Platform, directory: Path, keys: Path | None) -> None:
+@click.option("--allow-missing-files", is_flag=True, help="Succeed although the platform has lost many of its files.")
+def backup(platform: Platform, directory: Path, keys: Path | None, allow_missing_files: bool) -> None:
     """Copy the running platform into a new folder.
 
     The copy shows the platform at one moment. It is checked when it is complete.
     """
-    made = back_up(platform, directory, keys)
+    made = back_up(platform, directory, keys, allows_missing_files=allow_missing_files)
     saved = translate("{folder} has everything that was saved until {moment}, and can be read back.")
     print_line(saved.format(folder=directory, moment=made.moment))
     if made.lost_files:

@@ -28,6 +28,7 @@ from cli.common.backup_lock import open_lock
 from cli.common.i18n import translate
 from cli.local import database, file_backup, key_backup
 from cli.local.console import Failure
+from cli.local.file_backup import CopiedFiles
 from cli.local.platform import Platform
 from onehall.contracts.release import commit
 
@@ -45,9 +46,11 @@ class Backup:
     """The keys that it needs besides those in `secrets`, because they were set in the shell."""
 
 
-def back_up(platform: Platform, folder: Path, keys: Path | None = None) -> Backup:
+def back_up(
+    platform: Platform, folder: Path, keys: Path | None = None, *, allows_missing_files: bool = False
+) -> Backup:
     """Copy the running platform into a new folder, and check that the copy is complete. The secrets go into the folder
-    `keys`, or else into the backup."""
+    `keys`, or else into the backup. If too many files are missing, the folder is kept for its databases."""
     if keys and keys.resolve().is_relative_to(folder.resolve()):
         raise Failure("{folder} is inside the backup: choose another place for the keys", folder=keys)
     require_own_databases(platform)
@@ -62,7 +65,7 @@ def back_up(platform: Platform, folder: Path, keys: Path | None = None) -> Backu
         with _pausing_reencryption(platform):
             _copy_databases(platform, folder / DATABASES)
             # copy the files after the databases, which refer to them
-            lost = _copy_files(platform, folder / FILES)
+            files = _copy_files(platform, folder / FILES)
             needed = key_backup.list_needed(platform)
         _list_files(folder)
         secrets = key_backup.save(platform, folder, keys)
@@ -75,9 +78,16 @@ def back_up(platform: Platform, folder: Path, keys: Path | None = None) -> Backu
     except BaseException:
         shutil.rmtree(folder, ignore_errors=True)
         raise
+    if files.completeness.lacks_too_many and not allows_missing_files:
+        platform.print_line(files.completeness.describe())
+        raise Failure(
+            "{folder} is kept, but is no good backup. Check that the disk of the uploaded files is mounted, and make a "
+            "new one. If the files are lost for good, add --allow-missing-files",
+            folder=folder,
+        )
     if not _record(platform, moment):
         platform.print_line(translate("The backup is good, but the platform could not record it."))
-    return Backup(moment, secrets, lost, needed - find_configured(platform.environment))
+    return Backup(moment, secrets, list(files.lost), needed - find_configured(platform.environment))
 
 
 @contextmanager
@@ -106,15 +116,12 @@ def _copy_databases(platform: Platform, copy: Path) -> None:
     )
 
 
-def _copy_files(platform: Platform, copy: Path) -> list[str]:
-    """Return the ids of the files that the platform has lost."""
-    if not platform.state.files.exists():
-        return []
-    lost = file_backup.copy(platform.state.files, copy, *_admin_access(platform))
+def _copy_files(platform: Platform, copy: Path) -> CopiedFiles:
+    copied = file_backup.copy(platform.state.files, copy, *_admin_access(platform))
     if is_store_elsewhere(platform):
         # the folder is left from a restore, or from the time before the bucket
-        return []
-    return lost
+        return CopiedFiles()
+    return copied
 
 
 def is_store_elsewhere(platform: Platform) -> bool:

@@ -64,12 +64,12 @@ class BackupReader:
 
     @contextmanager
     def open_databases(self, scratch: State) -> Iterator[Connect]:
-        """Verify the databases, copy them to `scratch`, and start them there."""
+        """Copy the databases to `scratch`, and verify and start them there."""
         data = self._folder / DATABASES
         verify = database.binary_for("pg_verifybackup", data)
-        run_program([str(verify), "--quiet", str(data)], "the backup is damaged: {cause}")
         require_space(scratch.folder, sum(path.stat().st_size for path in data.rglob("*")))
-        database.install_copy(scratch, data)
+        copy = database.install_copy(scratch, data)
+        run_program([str(verify), "--quiet", str(copy)], "the backup is damaged: {cause}")
         with serve_databases(scratch, key_backup.parse(self.secrets)["database"]) as connect:
             yield connect
 
@@ -86,7 +86,7 @@ class BackupReader:
         with facts.open(errors="replace") as lines:
             verification.read(lines)
         # up to 0.8, the backup of a platform without local files has no such folder
-        if verification.named_files and not self.is_store_elsewhere and not (self._folder / FILES).is_dir():
+        if verification.completeness.needed and not self.is_store_elsewhere and not (self._folder / FILES).is_dir():
             verification.report_damage(translate("{folder} is missing").format(folder=self._folder / FILES))
         return verification
 

@@ -16,6 +16,7 @@ import psycopg2
 import psycopg2.extensions
 from psycopg2 import sql
 
+from cli.local import base_backup
 from cli.local.console import Failure
 from cli.local.postgres_binaries import find_program, version_of, version_of_data
 from cli.local.state import State
@@ -77,18 +78,18 @@ def create(state: State, password: str) -> None:
     new.rename(data)
 
 
-def install_copy(state: State, copy: Path) -> None:
-    """Copy a data folder from a backup to the place of this platform's data folder."""
+def install_copy(state: State, copy: Path) -> Path:
+    """Copy a data folder from a backup to the place of this platform's data folder, and return that."""
     state.database.mkdir(exist_ok=True)
     _chown_to_server(state.database)
     new = state.database / "new"
     shutil.rmtree(new, ignore_errors=True)
-    shutil.copytree(copy, new)
+    base_backup.copy(copy, new)
     for folder, _, files in os.walk(new):
         _chown_to_server(Path(folder))
         for name in files:
             _chown_to_server(Path(folder) / name)
-    new.rename(_data(state))
+    return new.rename(_data(state))
 
 
 def _locale_of(version: int) -> list[str]:

@@ -9,25 +9,38 @@ from __future__ import annotations
 import os
 import shutil
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
 from cli.commands.backups import queries
+from cli.commands.backups.completeness import Completeness
 from cli.commands.backups.inventory import Fact
+from cli.commands.backups.sources import has_file
 from cli.local import database
 
 
-def copy(files: Path, target: Path, port: int, password: str) -> list[str]:
-    """Copy the store into a new folder. Leave out what is removed during the copy. Return the ids of the files that the
-    databases name and that the store has lost."""
+@dataclass(frozen=True, slots=True)
+class CopiedFiles:
+    needed: int = 0
+    lost: tuple[str, ...] = ()
+    """The ids of the files that the databases name and that the store has lost."""
+
+    @property
+    def completeness(self) -> Completeness:
+        return Completeness(self.needed, len(self.lost))
+
+
+def copy(files: Path, target: Path, port: int, password: str) -> CopiedFiles:
+    """Copy the store, which may not exist, into a new folder. Leave out what is removed during the copy."""
     named = _whole(port, password)
     _copy_folder(files, target)
     named &= _whole(port, password)
     for id_ in named:
         # while a file was being copied, a smaller one may have taken its place
-        if not _has(target / id_) and _has(files / id_):
+        if not has_file(target, id_) and has_file(files, id_):
             _copy_folder(files / id_, target / id_)
-    return sorted(id_ for id_ in named if not _has(target / id_))
+    return CopiedFiles(len(named), tuple(sorted(id_ for id_ in named if not has_file(target, id_))))
 
 
 def _whole(port: int, password: str) -> set[str]:
@@ -42,10 +55,6 @@ def _copy_folder(source: Path, target: Path) -> None:
         for name in names:
             with suppress(FileNotFoundError):
                 shutil.copy2(Path(folder, name), there / name)
-
-
-def _has(folder: Path) -> bool:
-    return folder.is_dir() and any(folder.iterdir())
 
 
 def _raise_unless_gone(error: OSError) -> None:

@@ -1,15 +1,20 @@
 #!/bin/sh
 # Copies a platform that runs by `docker compose` into a new folder, as it is at one moment, and reads the copy back:
-#   sh deploy/compose/backup.sh FOLDER --keys KEYS
+#   sh deploy/compose/backup.sh FOLDER --keys KEYS [--allow-missing-files]
 # KEYS is the folder for .env, the same for all backups. Without it, the backup holds its keys.
 set -eu
 folder=${1:?name a new folder: sh deploy/compose/backup.sh FOLDER}
 case $folder in /*) ;; *) folder=$PWD/$folder ;; esac
-keys=
-case ${2:-} in
---keys) keys=${3:?name the folder for the keys after --keys} ;;
---keys=?*) keys=${2#--keys=} ;;
-esac
+shift
+keys='' allows_missing_files=''
+while [ $# -gt 0 ]; do
+	case $1 in
+	--keys) keys=${2:?name the folder for the keys after --keys} && shift ;;
+	--keys=?*) keys=${1#--keys=} ;;
+	--allow-missing-files) allows_missing_files=yes ;;
+	esac
+	shift
+done
 case $keys in /* | '') ;; *) keys=$PWD/$keys ;; esac
 cd "$(dirname "$0")/../.."
 export LC_ALL=C
@@ -48,32 +53,56 @@ docker compose run --rm --no-deps -T --entrypoint sh postgres -c \
 	fail "the copy of the databases is not whole; make it again"
 # copy the files after the databases, which refer to them
 whole() { sh deploy/compose/named-files.sh >"$folder/all" && sed -n 's/|t|.*//p' "$folder/all" | sort; }
-# not `docker compose run`, whose output Docker would also write to a log
-step() { docker compose exec -T gateway python -m cli.commands.backups /files "$@"; }
-copy() {
-	offset=$(wc -c <"$folder/files.tar.gz")
-	step pack "$@" >>"$folder/files.tar.gz" </dev/null &&
-		tail -c +$((offset + 1)) "$folder/files.tar.gz" | step list >>"$folder/files.list"
-}
+if docker compose exec -T gateway true </dev/null 2>/dev/null; then
+	# not `docker compose run`, whose output Docker also writes to a log
+	in_gateway() { docker compose exec -T gateway "$@"; }
+else
+	# an upgrade stops the gateway first
+	in_gateway() { program=$1 && shift && docker compose run --rm --no-deps -T --entrypoint "$program" gateway "$@"; }
+fi
+# during an upgrade, this script is newer than the image
+if in_gateway python -c 'import cli.commands.backups.inventory' </dev/null 2>/dev/null; then
+	step() { in_gateway python -m cli.commands.backups /files "$@"; }
+	copy() {
+		offset=$(wc -c <"$folder/files.tar.gz")
+		step pack "$@" >>"$folder/files.tar.gz" </dev/null &&
+			tail -c +$((offset + 1)) "$folder/files.tar.gz" | step list >>"$folder/files.list"
+	}
+	list_copied() { cut -d '|' -f 1 "$folder/files.list"; }
+else
+	# releases up to 0.8 have no such steps, so the backup gets their format, without a list
+	copy() {
+		[ $# -gt 0 ] && set -- --ignore-failed-read "$@" || set -- .
+		# tar ends with 1 if people upload or delete meanwhile. Check it in the container, because docker has its own codes
+		in_gateway sh -c 'tar cz -C /files --exclude ./.restore "$@" || [ $? = 1 ]' sh "$@" >>"$folder/files.tar.gz" </dev/null &&
+			tar tzif "$folder/files.tar.gz" >"$folder/entries"
+	}
+	list_copied() { sed -n 's|^\./||; s|/[0-9]\{12\}-[0-9a-f.]*$||p' "$folder/entries"; }
+fi
 lacking() {
-	cut -d '|' -f 1 "$folder/files.list" | sort -u >"$folder/copied"
-	whole >"$folder/now" && comm -12 "$folder/named" "$folder/now" | comm -23 - "$folder/copied"
+	list_copied | sort -u >"$folder/copied"
+	whole >"$folder/now" && comm -12 "$folder/named" "$folder/now" >"$folder/needed" &&
+		comm -23 "$folder/needed" "$folder/copied" >"$folder/lacking"
 }
 unsaid="the databases do not say which files they name"
 whole >"$folder/named" || fail "$unsaid"
 : >"$folder/files.tar.gz"
-copy || fail "the files were not copied. The gateway must run, with the release of this script"
-case $(docker compose exec -T gateway printenv ONEHALL_FILES_URL) in
+store=$(in_gateway printenv ONEHALL_FILES_URL </dev/null) && copy || fail "the files were not copied"
+lost='' needed=0 missing=0
+case $store in
 file:*)
-	# while a file was being copied, a smaller one may have taken its place
-	again=$(lacking) || fail "$unsaid"
+	lacking || fail "$unsaid"
+	# while a file was being copied, a smaller one may have taken its place. That happens to few, and a command is short
+	again=$(head -n 2000 "$folder/lacking")
 	# shellcheck disable=SC2086 # each word is an id
 	[ -z "$again" ] || copy $again || fail "the files were not copied"
-	lost=$(lacking) || fail "$unsaid"
+	lacking || fail "$unsaid"
+	lost=$(cat "$folder/lacking")
+	needed=$(($(wc -l <"$folder/needed")))
+	missing=$(($(wc -l <"$folder/lacking")))
 	;;
-*) lost= ;;
 esac
-rm -f "$folder/named" "$folder/copied" "$folder/all" "$folder/now"
+(cd "$folder" && rm -f named copied all now needed lacking entries)
 cp -Rp deploy/compose/own "$folder/own" ||
 	fail "deploy/compose/own was not copied. Run the backup as a user who can read all of it, such as root"
 
@@ -101,6 +130,13 @@ fi
 echo "$moment" >"$folder/moment"
 sh deploy/compose/checksums.sh "$folder" >"$folder/checksums" || fail "the checksums were not written"
 sync
+# the rule of cli/commands/backups/completeness.py. The folder is kept for its databases
+if [ $((missing * (missing > 10 ? 10 : 2))) -gt "$needed" ] && [ -z "$allows_missing_files" ]; then
+	echo "The backup lacks $missing of the $needed files that its databases need." >&2
+	echo "error: $folder is kept, but is no good backup. Check that the disk of the uploaded files is mounted, and" \
+		"make a new one. If the files are lost for good, add --allow-missing-files" >&2
+	exit 1
+fi
 docker compose run --rm --no-deps -T onehall report-backup --at "$moment" </dev/null >/dev/null ||
 	echo "warning: the backup is good, but the platform could not record it" >&2
 echo "$folder has all that was saved until $moment, and can be read back."

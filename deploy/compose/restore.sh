@@ -44,7 +44,9 @@ check_small_files() {
 	[ -e "$folder/files.list" ] || [ -e "$folder/checksums" ] || return 0
 	[ ! -e "$folder/files.list" ] || findings=--has-list
 	sh deploy/compose/checksums.sh "$folder" | sort >"$scratch/checksums"
-	read_part checksums | sort | comm -23 - "$scratch/checksums" | cut -d ' ' -f 3- >"$scratch/changed"
+	# a file manager rewrites or leaves out these files, and the platform does not read them
+	unread='/(\.DS_Store|\._[^/]*|\.directory|\.gitignore|Thumbs\.db|[Dd]esktop\.ini)$'
+	read_part checksums | grep -vE "$unread" | sort | comm -23 - "$scratch/checksums" | cut -d ' ' -f 3- >"$scratch/changed"
 	[ -s "$folder/checksums" ] || echo checksums >"$scratch/changed"
 	[ ! -s "$scratch/changed" ] || findings="$findings --is-damaged"
 	sed 's/^/missing or changed: /' "$scratch/changed" >&2
@@ -139,11 +141,20 @@ stop_platform() {
 	in_container sh rabbitmq -c 'echo "$1" >"$2" && sync "$2"' sh "$recovery" /var/lib/rabbitmq/onehall-restore
 }
 
+list_own_files() {
+	if [ -s "$folder/checksums" ]; then
+		# not what has been added to the backup since
+		cut -d ' ' -f 3- "$folder/checksums" | sed -n '\|/\.\./|d; /^own\//p'
+	else
+		(cd "$folder" && find own -type f)
+	fi
+}
+
 # the files of your own that settings name. Those that are there stay as they are
 add_own_files() {
 	[ -d "$folder/own" ] || return 0
-	(cd "$folder" && find own -type f) | while IFS= read -r file; do
-		if [ ! -e "deploy/compose/$file" ] && ! grep -qxF "$file" "$scratch/changed"; then
+	list_own_files | while IFS= read -r file; do
+		if [ -f "$folder/$file" ] && [ ! -e "deploy/compose/$file" ] && ! grep -qxF "$file" "$scratch/changed"; then
 			(umask 022 && mkdir -p "$(dirname "deploy/compose/$file")")
 			cp -p "$folder/$file" "deploy/compose/$file.new"
 			mv "deploy/compose/$file.new" "deploy/compose/$file"

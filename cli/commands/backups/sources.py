@@ -14,7 +14,8 @@ from typing import IO, Final, Protocol, cast
 
 CHUNK: Final = 64 * 1024
 _FILE_ID: Final = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-_OBJECT: Final = re.compile(rf"{_FILE_ID.pattern}/\w[\w.-]*", re.ASCII)
+_OBJECT: Final = re.compile(rf"{_FILE_ID.pattern}/[0-9]{{12}}-[0-9a-f]{{16}}(\.[0-9a-f]{{12}})?")
+"""The only names that `gateway.files.store` reads and writes. That module is too slow to import."""
 _GZIP_HEADER: Final = b"\x1f\x8b\x08\x00\x00\x00\x00\x00"
 
 Visitor = Callable[[str, Iterator[bytes]], None]
@@ -69,7 +70,7 @@ class Archive:
                 # `tarfile` would keep millions of headers
                 archive.members.clear()  # type: ignore[attr-defined]
                 name = entry.name.removeprefix("./")
-                if not _is_object(name):
+                if not is_object(name):
                     continue
                 if entry.isfile():
                     visitor(name, _read_stream(cast(IO[bytes], archive.extractfile(entry))))
@@ -159,6 +160,10 @@ def list_file_ids(store: Path) -> Iterator[str]:
                 yield entry.name
 
 
+def has_file(store: Path, file_id: str) -> bool:
+    return any(list_objects(store, [file_id]))
+
+
 def list_objects(store: Path, file_ids: Iterable[str]) -> Iterator[str]:
     for file_id in file_ids:
         try:
@@ -167,13 +172,13 @@ def list_objects(store: Path, file_ids: Iterable[str]) -> Iterator[str]:
             continue
         for path in paths:
             name = f"{file_id}/{path.name}"
-            if _is_object(name):
+            if is_object(name):
                 yield name
 
 
-def _is_object(name: str) -> bool:
-    """An upload in progress (`gateway.files.object_writer`) does not count, because no database names it."""
-    return bool(_OBJECT.fullmatch(name)) and not name.endswith(".unfinished")
+def is_object(name: str) -> bool:
+    """An upload in progress (`gateway.files.object_writer`) is none, and neither is a file manager's `Thumbs.db`."""
+    return bool(_OBJECT.fullmatch(name))
 
 
 def read_chunks(path: Path) -> Iterator[bytes]:

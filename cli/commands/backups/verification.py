@@ -13,7 +13,9 @@ from typing import Final
 
 import click
 
+from cli.commands.backups.completeness import Completeness
 from cli.commands.backups.inventory import Fact, Kind
+from cli.commands.backups.sources import is_object
 from cli.common.i18n import translate
 
 RESERVE: Final = 256 * 2**20
@@ -34,7 +36,7 @@ class Verification:
     forms: int = 0
     texts: int = 0
     files: int = 0
-    named_files: int = 0
+    completeness: Completeness = field(default_factory=Completeness)
     size: int = 0
     bytes_to_write: int = 0
     _changed: set[str] = field(default_factory=set)
@@ -57,8 +59,11 @@ class Verification:
             self._check_file(id_, facts)
         if self.is_store_elsewhere:
             self.print_line(describe_unchecked_store())
-        elif not self.has_list:
+            return
+        if not self.has_list:
             self.print_line(translate("This backup has no list of its files, so their digests are not checked."))
+        if self.completeness.lacks_too_many:
+            self.report_damage(self.completeness.describe())
 
     def report_damage(self, message: str) -> None:
         self.is_damaged = True
@@ -79,12 +84,14 @@ class Verification:
             self.report_damage(message.format(count=texts.size, column=texts.name))
 
     def _check_file(self, file_id: str, facts: dict[Kind, list[Fact]]) -> None:
-        listed = {fact.name: fact.value for fact in facts[Kind.LISTED]}
+        # release 0.9 also listed what a file manager had left in the store
+        listed = {fact.name: fact.value for fact in facts[Kind.LISTED] if is_object(f"{file_id}/{fact.name}")}
         stored = {fact.name: fact.value for fact in facts[Kind.STORED]}
         present = {fact.name for fact in facts[Kind.FOUND]}
         named = facts[Kind.NAMED]
         self.files += bool(present)
-        self.named_files += bool(named)
+        self.completeness.needed += bool(named)
+        self.completeness.missing += bool(named and not present)
         if stored:
             # the folder for its hard links in the previous data
             self.bytes_to_write += _BYTES_PER_ENTRY

@@ -26,7 +26,7 @@ from cli.offline import compose_images
 from onehall.contracts.topology import SERVICES
 from tests.support.repository import ROOT
 from tests.support.servers.processes import wait_until
-from tests.support.servers.restorable import fake_docker
+from tests.support.servers.restorable import PART, SMALLER_PART, fake_docker
 
 pytestmark = pytest.mark.slow
 
@@ -89,7 +89,7 @@ def papers(servers: Platform, tmp_path: Path) -> Iterator[list[Path]]:
     folders = [tmp_path / "files" / each for each in ids]
     for folder in folders:
         folder.mkdir()
-        (folder / "part").write_text("a paper")
+        (folder / PART).write_text("a paper")
     yield folders
     with closing(connected(servers, "notify")) as connection, connection, connection.cursor() as cursor:
         cursor.execute("DELETE FROM bulletin_files WHERE id::text = ANY (%s)", [ids])
@@ -116,12 +116,12 @@ def test_a_backup_is_restored_and_no_case_number_is_reused(servers, composed, pa
     own_file.unlink()
     of_a_lost_case = tmp_path / "files" / str(uuid4())
     of_a_lost_case.mkdir()
-    (of_a_lost_case / "part").write_text("came after the backup")
+    (of_a_lost_case / PART).write_text("came after the backup")
 
     restored = script("restore.sh", tmp_path / "copies" / "one", composed)
     assert restored.returncode == 0, restored.stderr
     assert "is lost" in restored.stdout
-    assert all((upload / "part").read_text() == "a paper" for upload in papers)
+    assert all((upload / PART).read_text() == "a paper" for upload in papers)
     assert not of_a_lost_case.exists()
     assert own_file.read_text() == "own: true"
     password = servers.secret["database"]
@@ -144,7 +144,7 @@ def test_files_may_be_removed_and_replaced_during_a_backup(composed, papers, tmp
         case "$*" in *" pack") ;; *) exec {sys.executable} "$@" ;; esac
         {sys.executable} "$@" {kept.name} || exit
         rm -r {removed}
-        touch {replaced}/smaller
+        touch {replaced}/{SMALLER_PART}
         """
     )
     slow.chmod(0o755)
@@ -153,7 +153,7 @@ def test_files_may_be_removed_and_replaced_during_a_backup(composed, papers, tmp
     listed = subprocess.run(
         ["tar", "tzif", tmp_path / "copies" / "files.tar.gz"], capture_output=True, text=True, check=True
     )
-    assert f"{replaced.name}/smaller" in listed.stdout
+    assert f"{replaced.name}/{SMALLER_PART}" in listed.stdout
     assert copied.stdout.count(removed.name) == 1, "its row is still there, so the operator is told"
     assert replaced.name not in copied.stdout
 

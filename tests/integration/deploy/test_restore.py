@@ -17,12 +17,19 @@ from pathlib import Path
 import pytest
 
 from cli.local.backup import back_up
-from tests.support.servers.restorable import Completed, Compose, Local, Restorable
+from tests.support.servers.restorable import Completed, Compose, Local, Restorable, write_program
 
 pytestmark = pytest.mark.slow
 
 PARTS = {
-    Local: ("backup.json", "databases/PG_VERSION", "databases/global/pg_control", "files.list", "files/*/*"),
+    Local: (
+        "backup.json",
+        "databases/PG_VERSION",
+        "databases/backup_manifest",
+        "databases/global/pg_control",
+        "files.list",
+        "files/*/*",
+    ),
     Compose: ("moment", "key-ids", "checksums", "own/places.yaml", "databases.tar.gz", "files.list", "files.tar.gz"),
 }
 HALF_SWAPPED = {Local: 7, Compose: 14}
@@ -93,7 +100,7 @@ def test_a_backup_is_tried_refused_when_damaged_restored_despite_a_kill_and_undo
     assert site.refuses_to_start()
     assert "unfinished" in fail(site.restore("--delete-previous"))
     output = succeed(site.restore(site.backup, "--skip-numbers", "500"))
-    assert all(word in output for word in ("skip 500", "disable", "revoke", "erase", "unpaid"))
+    assert all(word in output for word in ("skip 500", "disable", "revoke", "erase", "you have paid"))
     assert site.read_data() == saved
     new_number = draw_number(site)
     assert lost_number + 500 <= new_number < lost_number + 1000
@@ -104,6 +111,75 @@ def test_a_backup_is_tried_refused_when_damaged_restored_despite_a_kill_and_undo
     assert not site.refuses_to_start()
     succeed(site.restore("--delete-previous"))
     assert not list(site.state.folder.rglob("before-restore-*"))
+
+
+def copy_through_other_storage(backup: Path) -> Path:
+    """A bucket keeps no empty folders and no permissions. File managers add files, and leave out hidden ones."""
+    copy = backup.with_name("备份 1 月 4 日")
+    for path in filter(Path.is_file, backup.rglob("[!.]*")):
+        target = copy / path.relative_to(backup)
+        target.parent.mkdir(parents=True, exist_ok=True)
+        shutil.copyfile(path, target)
+    for folder in [copy, *filter(Path.is_dir, copy.rglob("*"))]:
+        (folder / "@eaDir").mkdir()
+        for name in (".DS_Store", "._PG_VERSION", "Thumbs.db", "desktop.ini", "@eaDir/index"):
+            (folder / name).write_text("a file manager's")
+    return copy
+
+
+def test_a_copy_through_a_bucket_and_a_file_manager_is_restored(site: Restorable) -> None:
+    saved, _ = work_around_a_backup(site)
+    copy = copy_through_other_storage(site.backup)
+    assert "Files read: 1 " in succeed(site.restore(copy, "--drill"))
+    succeed(site.restore(copy))
+    assert site.read_data() == saved
+    assert not list(site.backup.parent.glob("installation/**/Thumbs.db"))
+
+
+def test_a_backup_of_an_unmounted_disk_is_not_good(site: Restorable, tmp_path: Path) -> None:
+    site.upload()
+    site.upload()
+    disk = site.state.files.rename(tmp_path / "disk")
+    # it goes into the folder in which the disk should be mounted
+    arrived_since = site.upload()
+    assert "no good backup" in (site.try_to_back_up() or "")
+    assert site.query("SELECT taken_at FROM last_backup") == []
+    assert "lacks 2 of the 3 files" in fail(site.restore(site.backup, "--drill"))
+    assert "--allow-damaged" in fail(site.restore(site.backup))
+
+    shutil.copytree(disk, site.state.files, dirs_exist_ok=True)
+    current = site.read_data()
+    succeed(site.restore(site.backup, "--allow-damaged"))
+    assert site.read_data() == current
+    assert arrived_since.exists()
+    assert site.query("SELECT taken_at FROM last_backup") == []
+
+
+@pytest.mark.long
+def test_a_platform_that_has_lost_its_files_for_good_can_be_backed_up(site: Restorable) -> None:
+    site.upload()
+    shutil.rmtree(site.state.files)
+    assert "--allow-missing-files" in (site.try_to_back_up() or "")
+    shutil.rmtree(site.backup)
+    assert site.try_to_back_up(allows_missing_files=True) is None
+    assert site.query("SELECT taken_at FROM last_backup")
+
+
+@pytest.mark.parametrize("gateway", ["of release 0.8", "stopped"])
+def test_compose_is_backed_up_in_the_middle_of_an_upgrade(tmp_path: Path, gateway: str) -> None:
+    old_python = tmp_path / "state/bin/python"
+    with closing(Compose(tmp_path)) as site:
+        uploaded = site.upload()
+        saved = site.read_data()
+        if gateway == "stopped":
+            site.environment["STOPPED_SERVICE"] = "gateway"
+        else:
+            write_program(old_python, "echo 'No module named cli.commands.backups' >&2; exit 1")
+        site.back_up()
+        old_python.unlink(missing_ok=True)
+        uploaded.unlink()
+        succeed(site.restore(site.backup))
+        assert site.read_data() == saved
 
 
 @pytest.mark.long
@@ -226,7 +302,7 @@ def test_files_in_a_bucket_are_not_reported_as_lost(tmp_path: Path, monkeypatch:
 @pytest.mark.long
 def test_one_command_follows_a_restore_by_other_tools(tmp_path: Path) -> None:
     site = Local(tmp_path)
-    settings = os.environ | site.platform.environment | {"ONEHALL_FILES_URL": "s3://bucket"}
+    settings = os.environ | site.platform.environment | {"ONEHALL_FILES_URL": (tmp_path / "away").as_uri()}
 
     def after_restore(*options: str) -> str:
         site.query("SELECT setval('case_serial', 10)")
@@ -235,7 +311,7 @@ def test_one_command_follows_a_restore_by_other_tools(tmp_path: Path) -> None:
             return subprocess.check_output(command, env=settings, text=True)
 
     output = after_restore("--skip-numbers", "50")
-    assert all(word in output for word in ("not checked", "2027-01-02T03:00:00", "disable"))
+    assert all(word in output for word in ("not checked", "not counted", "2027-01-02T03:00:00", "disable"))
     assert draw_number(site) == 61
     after_restore("--skip-numbers", "50", *shlex.split(re.findall("--marks .*", output)[0]))
     assert draw_number(site) == 111

@@ -53,6 +53,8 @@ def start_server() -> int:
 
 
 match sys.argv[1:]:
+    case ["compose", "exec", "-T", service, *_] if service == os.environ.get("STOPPED_SERVICE"):
+        sys.exit(f'service "{service}" is not running')
     case ["compose", "exec", "-T", _, *command]:
         sys.exit(run(command))
     case ["compose", "run", "--rm", "--no-deps", "-T", "--entrypoint", program, _, *arguments]:

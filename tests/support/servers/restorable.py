@@ -35,6 +35,7 @@ from tests.support.repository import ROOT
 
 Completed = subprocess.CompletedProcess[str]
 PART = "000000000000-0123456789abcdef"
+SMALLER_PART = "000000000000-fedcba9876543210"
 
 _ATTACH = """
     INSERT INTO attachments (id, applicant, number, document, name, length, status, channel, created_at, expires_at)
@@ -144,7 +145,12 @@ class Restorable(ABC):
     def serving(self) -> AbstractContextManager[object]: ...
 
     @abstractmethod
-    def back_up(self) -> None: ...
+    def try_to_back_up(self, *, allows_missing_files: bool = False) -> str | None:
+        """Return the error, or None if the backup has succeeded."""
+
+    def back_up(self) -> None:
+        error = self.try_to_back_up()
+        assert error is None, error
 
     @abstractmethod
     def convert_to_0_8(self) -> None:
@@ -164,9 +170,13 @@ class Local(Restorable):
     def serving(self) -> AbstractContextManager[object]:
         return serve_databases(self.state, self.password, self.port)
 
-    def back_up(self) -> None:
+    def try_to_back_up(self, *, allows_missing_files: bool = False) -> str | None:
         with self.serving(), patch.object(self.platform, "is_running", return_value=True):
-            back_up(self.platform, self.backup, self.keys)
+            try:
+                back_up(self.platform, self.backup, self.keys, allows_missing_files=allows_missing_files)
+            except Failure as failure:
+                return str(failure)
+        return None
 
     def convert_to_0_8(self) -> None:
         (self.backup / "files.list").unlink()
@@ -210,9 +220,14 @@ class Compose(Restorable):
         subprocess.run(["docker", "compose", "up", "--wait", "postgres"], env=self.environment, check=True)
         yield
 
-    def back_up(self) -> None:
-        done = _run(["sh", self.scripts / "backup.sh", self.backup, "--keys", self.keys], self.environment)
-        assert (done.returncode, "warning" in done.stdout) == (0, False), done.stdout
+    def try_to_back_up(self, *, allows_missing_files: bool = False) -> str | None:
+        command = ["sh", self.scripts / "backup.sh", self.backup, "--keys", self.keys]
+        if allows_missing_files:
+            command.append("--allow-missing-files")
+        with self.serving():
+            done = _run(command, self.environment)
+        assert "warning" not in done.stdout
+        return done.stdout if done.returncode else None
 
     def convert_to_0_8(self) -> None:
         script = "mkdir x && tar xzif files.tar.gz -C x && tar czf files.tar.gz -C x . && rm -r x files.list checksums"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import io
 import os
+import re
 import shutil
 import subprocess
 import tracemalloc
@@ -15,13 +16,15 @@ from uuid import UUID
 import click
 import pytest
 
-from cli.commands.backups import decryption, inventory
+from cli.commands.backups import decryption, inventory, sources
 from cli.commands.backups.file_restore import FileRestore
 from cli.commands.backups.inventory import Fact, Kind
 from cli.commands.backups.sources import Archive, Folder, Source, write_archive
 from cli.commands.backups.verification import Verification
+from gateway.files import store as file_store
 from gateway.files.encryption import FileKeys
 from gateway.files.store import FileStore
+from tests.support.servers.restorable import PART, SMALLER_PART
 
 IDS = [str(UUID(int=number)) for number in range(3)]
 
@@ -29,7 +32,7 @@ IDS = [str(UUID(int=number)) for number in range(3)]
 def pack(store: Path, content: bytes) -> bytes:
     for file_id in IDS:
         (store / file_id).mkdir(parents=True)
-        (store / file_id / "part").write_bytes(content)
+        (store / file_id / PART).write_bytes(content)
     output = io.BytesIO()
     write_archive(store, IDS, output)
     return output.getvalue()
@@ -85,7 +88,7 @@ def test_memory_does_not_grow_with_the_size_of_a_file(tmp_path: Path) -> None:
     key = "A" * 43
     store = FileStore((tmp_path / "store").as_uri(), keys=FileKeys(key))
     store.allow_writes(encrypts=True)
-    store.write(IDS[0], "000000000000-0123456789abcdef", os.urandom(20_000_000))
+    store.write(IDS[0], PART, os.urandom(20_000_000))
     facts = io.StringIO()
     tracemalloc.start()
     try:
@@ -113,23 +116,42 @@ def verify(*facts: Fact) -> Verification:
 
 
 def test_only_files_that_the_platform_lacks_need_space(tmp_path: Path) -> None:
-    huge = Fact(IDS[0], Kind.FOUND, "part", shutil.disk_usage(tmp_path).total, "digest")
+    huge = Fact(IDS[0], Kind.FOUND, PART, shutil.disk_usage(tmp_path).total, "digest")
     with pytest.raises(click.ClickException, match="MB of free space"):
         verify(huge).require_restorable(tmp_path, allows_damage=True)
     verify(huge, huge._replace(kind=Kind.STORED)).require_restorable(tmp_path, allows_damage=False)
 
 
+@pytest.mark.parametrize(
+    ("needed", "missing", "is_damaged"),
+    [(0, 0, False), (1, 1, True), (2, 1, False), (5, 4, True), (30, 10, False), (100, 11, True), (110, 11, False)],
+)
+def test_a_backup_may_lack_a_few_files_but_not_many(needed: int, missing: int, is_damaged: bool) -> None:
+    ids = [str(UUID(int=number)) for number in range(needed)]
+    named = [Fact(file_id, Kind.NAMED) for file_id in ids]
+    found = [Fact(file_id, Kind.FOUND, PART) for file_id in ids[missing:]]
+    assert verify(*named, *found).is_damaged is is_damaged
+
+
+def test_a_backup_takes_the_names_that_the_store_reads() -> None:
+    assert sources._OBJECT.pattern == re.sub(r"\(\?P<\w+>(.*?)\)(?=[/()])", r"\1", file_store._OBJECT.pattern)
+
+
+def test_a_file_managers_file_on_the_list_of_0_9_is_not_missed() -> None:
+    assert not verify(Fact(IDS[0], Kind.LISTED, "Thumbs.db", 1, "digest")).is_damaged
+
+
 def test_a_broken_archive_without_a_list_replaces_no_file() -> None:
-    versions = (Fact(IDS[0], Kind.FOUND, "part", 1, "one"), Fact(IDS[0], Kind.STORED, "part", 1, "another"))
+    versions = (Fact(IDS[0], Kind.FOUND, PART, 1, "one"), Fact(IDS[0], Kind.STORED, PART, 1, "another"))
     assert verify(*versions).rejected == set()
-    assert verify(*versions, Fact("", Kind.BROKEN)).rejected == {f"{IDS[0]}/part"}
+    assert verify(*versions, Fact("", Kind.BROKEN)).rejected == {f"{IDS[0]}/{PART}"}
 
 
 def test_an_undo_returns_files_that_the_restored_platform_has_deleted(tmp_path: Path) -> None:
     """In an older backup, the documents of a later case still belong to a draft, which then expires."""
     store = tmp_path / "store"
     archive = pack(store, b"a paper")
-    (store / IDS[0] / "later").write_text("in no backup")
+    (store / IDS[0] / SMALLER_PART).write_text("in no backup")
     before = list_lines(Folder(store))
     FileRestore(store, tmp_path / "before-restore-1").install(Archive(io.BytesIO(archive)), (), allows_damage=False)
     shutil.rmtree(store / IDS[0])
@@ -141,7 +163,7 @@ def test_a_disk_without_hard_links_is_restored_and_undone(tmp_path: Path, monkey
     monkeypatch.setattr(os, "link", Mock(side_effect=OSError(errno.EXDEV, "Invalid cross-device link")))
     store = tmp_path / "store"
     archive = pack(store, b"a paper")
-    changed = store / IDS[0] / "part"
+    changed = store / IDS[0] / PART
     changed.write_text("changed since")
     FileRestore(store, tmp_path / "before-restore-1").install(Archive(io.BytesIO(archive)), (), allows_damage=False)
     assert changed.read_text() == "a paper"

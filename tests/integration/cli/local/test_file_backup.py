@@ -14,6 +14,7 @@ import pytest
 from cli.commands.backups.file_restore import FileRestore
 from cli.local import database, file_backup
 from cli.local.platform import Platform
+from tests.support.servers.restorable import PART, SMALLER_PART
 
 
 @pytest.fixture
@@ -27,7 +28,7 @@ def papers(servers: Platform, tmp_path: Path) -> Iterator[list[Path]]:
     folders = [tmp_path / "files" / each for each in ids]
     for folder in folders:
         folder.mkdir(parents=True)
-        (folder / "part").write_text("a paper")
+        (folder / PART).write_text("a paper")
     yield folders
     with closing(database.connect(*administration)) as connection, connection, connection.cursor() as cursor:
         cursor.execute("DELETE FROM bulletin_files WHERE id::text = ANY (%s)", [ids])
@@ -42,7 +43,7 @@ def test_backup_tolerates_files_changing_during_the_copy(servers, papers, tmp_pa
             for folder in papers:
                 if folder != source.parent:
                     # one is deleted, and each other one is replaced by a smaller one
-                    (folder / "part").rename(folder / "smaller")
+                    (folder / PART).rename(folder / SMALLER_PART)
             gone.append(next(folder for folder in papers if folder != source.parent))
             shutil.rmtree(gone[0])
         copied.append(source)
@@ -50,7 +51,7 @@ def test_backup_tolerates_files_changing_during_the_copy(servers, papers, tmp_pa
 
     gone: list[Path] = []
     monkeypatch.setattr(shutil, "copy2", copy_while_people_work)
-    lost = file_backup.copy(tmp_path / "files", tmp_path / "copy", *administration)
+    lost = file_backup.copy(tmp_path / "files", tmp_path / "copy", *administration).lost
     # other tests have files in these databases, and no folder for them
     assert set(lost) & {folder.name for folder in papers} == {gone[0].name}, "its row is there, so the operator is told"
     for folder in papers:
@@ -60,8 +61,8 @@ def test_backup_tolerates_files_changing_during_the_copy(servers, papers, tmp_pa
 def test_only_orphaned_files_are_set_aside(servers, papers, tmp_path) -> None:
     of_a_lost_case = tmp_path / "files" / str(uuid4())
     of_a_lost_case.mkdir()
-    (of_a_lost_case / "part").touch()
+    (of_a_lost_case / PART).touch()
     connect = partial(database.connect, servers.ports["database"], servers.secret["database"])
     FileRestore(tmp_path / "files", tmp_path / "aside").set_aside_unnamed(connect)
-    assert (tmp_path / "aside/files" / of_a_lost_case.name / "part").exists()
+    assert (tmp_path / "aside/files" / of_a_lost_case.name / PART).exists()
     assert sorted((tmp_path / "files").iterdir()) == papers

@@ -139,6 +139,7 @@ def test_keys_inside_the_backup_are_refused(platform: Platform, tmp_path: Path) 
 @pytest.mark.parametrize("mode", [0o777, 0o500], ids=["network share", "write-protected"])
 def test_restored_databases_get_the_permissions_that_postgresql_requires(platform, copy, monkeypatch, mode) -> None:
     monkeypatch.setattr("os.getuid", lambda: 1000)
+    (copy / "databases/backup_manifest").write_text(json.dumps({"Files": [{"Path": "PG_VERSION"}]}))
     for path in (copy / "databases/PG_VERSION", copy / "databases"):
         path.chmod(mode)
     database.install_copy(platform.state, copy / "databases")
