@@ -63,6 +63,11 @@ def migrate(service: str) -> None:
         Retention(database_url(service), months=None).maintain()
 
 
+def is_current(service: str) -> bool:
+    """Whether a service's database has exactly the schema of this release."""
+    return _stored(service) == _newest(service)
+
+
 def _is_behind(service: str) -> bool:
     """Whether a service's database lacks migrations. Alembic could tell, but it is slow to load, and every start asks
     this."""

@@ -66,9 +66,10 @@ class _Bucket(S3FileSystem):  # type: ignore[misc]
 
     call_s3 = sync_wrapper(_call_s3)
 
-    def iterate(self, folder: str) -> Iterator[str]:
-        """Yield the paths of all objects in `folder`, page by page. `find` would cache them, and hide some errors."""
-        bucket, _, prefix = f"{folder}/".partition("/")
+    def iterate(self, folder: str, beginning: str = "") -> Iterator[str]:
+        """Yield the paths of the objects in `folder` whose names have this beginning, page by page. `find` would cache
+        them, and hide some errors."""
+        bucket, _, prefix = f"{folder}/{beginning}".partition("/")
         for key in self._list_keys(Bucket=bucket, Prefix=prefix):
             yield f"{bucket}/{key}"
 

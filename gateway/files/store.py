@@ -21,6 +21,7 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager, suppress
+from datetime import datetime
 from functools import partial
 from pathlib import Path
 from typing import IO, Any, Self, TypeVar
@@ -301,6 +302,22 @@ class FileStore:
             if found := _OBJECT.fullmatch(path.removeprefix(f"{self._root}/")):
                 yield StoredObject(**found.groupdict())
 
+    def list_file_ids(self, prefix: str) -> set[str]:
+        """Return the ids that begin with `prefix` and have an object, even an unfinished one."""
+        ids = set()
+        for path in self._walk(prefix):
+            file_id, _, name = path.removeprefix(f"{self._root}/").partition("/")
+            if name and _ID.fullmatch(file_id) and file_id.startswith(prefix):
+                ids.add(file_id)
+        return ids
+
+    def find_last_write(self, file_id: str) -> datetime | None:
+        times = []
+        for path in self._list_paths(file_id):
+            with suppress(FileNotFoundError):
+                times.append(self._system.modified(path))
+        return max(times, default=None)
+
     def has_file(self, file_id: str) -> bool:
         return bool(self._list_paths(file_id))
 
@@ -344,13 +361,13 @@ class FileStore:
                 ):
                     Path(path).unlink()
 
-    def _walk(self) -> Iterator[str]:
+    def _walk(self, prefix: str = "") -> Iterator[str]:
         if not self._is_local:
-            yield from self._system.iterate(self._root) if self._is_bucket else self._system.find(self._root)
+            yield from self._system.iterate(self._root, prefix) if self._is_bucket else self._system.find(self._root)
             return
         with os.scandir(self._root) as entries:
             for entry in entries:
-                if _ID.fullmatch(entry.name):
+                if entry.name.startswith(prefix) and _ID.fullmatch(entry.name):
                     yield from self._list_paths(entry.name)
 
     def _path(self, stored: StoredObject) -> str:

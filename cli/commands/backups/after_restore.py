@@ -17,7 +17,7 @@ from chassis.config import settings
 from chassis.util.durable_files import write_atomically
 from cli.commands.backups import queries
 from cli.commands.backups.inventory import Fact
-from cli.commands.backups.sources import find_store, list_objects
+from cli.commands.backups.sources import find_store, has_file
 from cli.commands.backups.verification import describe_file, describe_unchecked_store
 from cli.common.i18n import translate
 from cli.common.number_series import DEFAULT_SKIP, MAX_SKIP, HighWaterMarks, skip_numbers
@@ -51,11 +51,8 @@ class AfterRestore:
 
                 # a backup does not contain its own record
                 record_backup(connection, moment)
-        if marks.has_result_series:
-            message = translate("Case numbers and every series of result numbers skip {count}.")
-        else:
-            message = translate("Case numbers skip {count}. This backup is older than result numbers.")
-        self.print_line(message.format(count=skip))
+        self.print_line(translate("Case numbers and every series of result numbers skip {count}.").format(count=skip))
+        self.print_line(translate("Today's queue tickets get longer numbers, such as A1001."))
         return marks.to_json()
 
     def _check_store(self, store: Path | None) -> None:
@@ -63,7 +60,7 @@ class AfterRestore:
             self.print_line(describe_unchecked_store())
             return
         for named in map(Fact.parse, queries.read_lines(self.connect, queries.NEEDED_FILES)):
-            if not any(list_objects(store, [named.id])):
+            if not has_file(store, named.id):
                 message = translate("the platform now lacks: {file}")
                 self.print_line(message.format(file=describe_file(named.id, [named])))
 
@@ -86,10 +83,12 @@ def _describe_tasks() -> str:
         translate("revoke the results, consents, agreements, sessions and keys that were revoked"),
         translate("replace the passwords and client secrets that were replaced: the old ones work again"),
         translate("erase the accounts and data that were erased"),
-        translate("record the payments that were made: they now look unpaid, and could be paid twice"),
     )
     heading = translate("Before you let people in, repeat what was done since then:")
-    return "\n  - ".join([heading, *tasks])
+    payments = translate(
+        "Lost approvals will be decided again. Compare the next tables of payments with those you have paid."
+    )
+    return "\n  - ".join([heading, *tasks]) + f"\n{payments}"
 
 
 def parse_skip(text: str | None) -> int:
@@ -128,16 +127,35 @@ def connect_by_settings(service: str) -> psycopg2.extensions.connection:
 
 
 @click.command("after-restore")
-@click.argument("moment", metavar="MOMENT", type=click.DateTime(["%Y-%m-%dT%H:%M:%S%z"]))
+@click.argument("moment", metavar="[MOMENT]", type=click.DateTime(["%Y-%m-%dT%H:%M:%S%z"]), required=False)
 @SKIP_OPTION
 @click.option("--marks", default="", help="What this command printed after the previous restore. Numbers skip past it.")
-def after_restore(moment: datetime, skip: int, marks: str) -> None:
+@click.option(
+    "--delete-orphans",
+    is_flag=True,
+    help="Delete the stored files that no database names. Use it without MOMENT, a day or more after the restore.",
+)
+def after_restore(moment: datetime | None, skip: int, marks: str, delete_orphans: bool) -> None:
     """Prepare databases that your own tools restored.
 
     MOMENT is the time to which they were restored, such as 2027-01-02T03:00:00Z. Run this before the platform starts.
-    It skips numbers that may have been issued since, names missing files, and lists what you have to repeat.
+    It skips numbers that may have been issued since, names missing files, counts the files of lost cases, and lists
+    what you have to repeat.
     """
+    from cli.commands.backups import orphans  # the steps of a restore do not wait for the store's libraries
+
+    if moment is None and not delete_orphans:
+        raise click.UsageError("Missing argument 'MOMENT'.")
     settings.load_local_environment()
+    if moment:
+        _prepare(moment, skip, marks)
+    if delete_orphans:
+        orphans.delete(connect_by_settings)
+    else:
+        orphans.report(connect_by_settings)
+
+
+def _prepare(moment: datetime, skip: int, marks: str) -> None:
     earlier = parse_marks(marks, "--marks")
     # no backup is recorded, because this also follows the forced promotion of a standby
     new_marks = AfterRestore(connect_by_settings, click.echo).run(find_store(), None, skip, earlier)

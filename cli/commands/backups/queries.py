@@ -38,6 +38,10 @@ def select_file_ids(prefix: str) -> str:
     return _select_named("id", f"starts_with(id, '{prefix}')")
 
 
+def select_needed_file_ids(prefix: str) -> str:
+    return _select_named("id", f"is_needed AND starts_with(id, '{prefix}')")
+
+
 def read_lines(connect: Connect, query: str) -> Iterator[str]:
     for service in _SERVICES:
         with closing(connect(service)) as connection, connection.cursor() as cursor:

@@ -14,6 +14,7 @@ import threading
 import tracemalloc
 import uuid
 from collections.abc import AsyncIterator, Iterator
+from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
@@ -125,6 +126,18 @@ async def pieces(content: bytes) -> AsyncIterator[bytes]:
 def put(store: FileStore, file_id: str, content: bytes, offset: int = 0) -> tuple[str, int]:
     name = part_name(offset)
     return name, asyncio.run(receive(pieces(content), store, file_id, name, MAX_BYTES))
+
+
+def test_files_are_listed_by_the_beginning_of_their_ids_with_their_last_write(address: str) -> None:
+    store = FileStore(f"s3://{create_bucket(address)}/attachments", options(address))
+    first, second = (digit + str(uuid.uuid4())[1:] for digit in "ab")
+    for file in (first, first, second):
+        store.write(file, part_name(0), PDF)
+    assert store.list_file_ids("a") == {first}
+    written_at = store.find_last_write(first)
+    assert written_at
+    assert abs(datetime.now(UTC) - written_at) < timedelta(hours=1)
+    assert store.find_last_write(str(uuid.uuid4())) is None
 
 
 def test_parts_of_several_requests_are_read_as_one_file(store: FileStore) -> None:
