@@ -98,7 +98,9 @@ def publish(paths: tuple[Path, ...], language: str) -> None:
     report.warnings += [item_error(code, "", "stays-withdrawn", code=code) for code in plan.skipped]
     report.warnings += _warnings_of_directory(each.description for each in plan.versions.values())
     _print_warnings(report, language)
-    open_and_close.warn_of_missing_officers([ServiceItem(each.description) for each in plan.versions.values()])
+    items = [ServiceItem(each.description) for each in plan.versions.values()]
+    open_and_close.warn_of_missing_officers(items)
+    open_and_close.warn_of_incomplete_offices([item for item in items if item.is_online])
     _warn_of_old_files(database, (each.content for each in report.files if not each.is_source))
     for code in plan.bundles:
         click.echo(f"{code}: the bundle follows the changed questions of its parts")
@@ -184,6 +186,8 @@ def restore(codes: tuple[str, ...]) -> None:
     except BrokenCatalogue as broken:
         refuse(map(str, broken.errors))
     click.echo("\n".join(f"{code}: published again" for code in restored) or "nothing changed: not withdrawn")
+    items = list(map(cache.published(cases_database()).get, restored))
+    open_and_close.warn_of_incomplete_offices([item for item in items if item.is_online])
     # a link may have been taken back while they were withdrawn
     print_errors(linking.publish_all(cases_database())["refused"].values())
 

@@ -13,6 +13,7 @@ import yaml
 from chassis.db.database import Database
 from chassis.domain import department_codes
 from chassis.domain.responses.guide_import import name_department
+from cli.commands.catalogue.open_and_close import warn_of_incomplete_offices
 from cli.common import city_context
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
@@ -25,7 +26,7 @@ from cli.common.tables import (
     with_json_lines,
 )
 from onehall.contracts import region_code, typed
-from onehall.contracts.city import Directory, office_code
+from onehall.contracts.city import Directory
 from onehall.contracts.fuzzy_lookup import Spellings
 from services.cases.catalogue import cache, publishing, templates, yaml_loader
 from services.cases.catalogue.directory_checks import Departments
@@ -123,7 +124,9 @@ def copy_template(
                     note_change(session, "item", each, f"copied from {copier.templates[each].code}")
     except BrokenCatalogue as broken:
         refuse(map(str, broken.errors))
-    _report(city, copier, output)
+    _report(copier, output)
+    if output is None:
+        warn_of_incomplete_offices([ServiceItem(description) for description in new_versions])
 
 
 def _copy_source(
@@ -148,6 +151,7 @@ def _copy_source(
                 apply(session, plan, datetime.now(UTC))
                 note_change(session, "item", code, f"copied from {template}")
             click.echo(f"{code}: published. To change it, run: onehall catalogue export {code}")
+            warn_of_incomplete_offices([ServiceItem(each.description) for each in plan.versions.values()])
         else:
             paths = _save(output, {output / f"{code}.yaml": short_templates.text_of_copy(template, own).encode()})
             click.echo(f"Edit, then run: onehall catalogue publish {paths[code]}")
@@ -156,7 +160,7 @@ def _copy_source(
     click.echo("  check its legal basis, limits, fee and documents against your own rules")
 
 
-def _report(city: _City, copier: Copier, output: Path | None) -> None:
+def _report(copier: Copier, output: Path | None) -> None:
     """Write the files if requested, and say for each item what has happened and what to check."""
     items = [copier.copies.get(each) or _next_version(copier.catalogue.get(each)) for each in copier.templates]
     paths = {}
@@ -167,7 +171,7 @@ def _report(city: _City, copier: Copier, output: Path | None) -> None:
         state = f"written to {paths[item['code']]}" if item["code"] in paths else None
         state = state or ("published" if is_new else "published before, and unchanged")
         click.echo(f"{item['code']}: {item['name']['zh-Hans']}, {name_department(item)}, {item['region']}: {state}")
-        for line in _to_check(city, item, copier.templates[item["code"]]) if is_new else ():
+        for line in _to_check(item, copier.templates[item["code"]]) if is_new else ():
             click.echo(f"  check {line}")
     if paths:
         click.echo(f"Edit, then run: onehall catalogue publish {' '.join(map(str, paths.values()))}")
@@ -245,16 +249,13 @@ def _next_version(item: ServiceItem) -> Description:
     return item.description | {"version": item.version + 1}
 
 
-def _to_check(city: _City, item: Description, template: ServiceItem) -> Iterator[str]:
+def _to_check(item: Description, template: ServiceItem) -> Iterator[str]:
     if not template.is_joint:
         yield f"legal basis: {item['legal_basis']['zh-Hans']}"
         yield f"limits: {item['promised_days']} {item['day_unit']} days promised, {item['statutory_days']} by law"
         yield f"fee: {item['fee']['text']['zh-Hans']}"
         brought = (each["name"]["zh-Hans"] for each in item["documents"] if each["source"] == "applicant")
         yield f"what applicants bring: {'; '.join(brought) or 'nothing'}"
-        office = office_code(item["department"], item["region"][:6])
-        if not any(each["code"] == office and each.get("name") for each in city.directory["offices"]):
-            yield f"the issuer: results bear a name made from {name_department(item)} until its office has a full name"
     if more := templates.things_to_check(template.code):
         yield more
 

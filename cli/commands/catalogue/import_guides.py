@@ -12,6 +12,7 @@ import click
 
 from chassis.formats.spreadsheets import table_reader
 from cli.commands.catalogue.import_report import ImportPrinter, summary_of, translate
+from cli.commands.catalogue.open_and_close import warn_of_incomplete_offices
 from cli.common.catalogue_messages import refuse
 from cli.common.i18n import current_language
 from cli.common.identity_context import operator_actor
@@ -112,6 +113,7 @@ def import_list(
             click.echo(translate("{count:,} services were withdrawn.").format(count=withdrawn), err=True)
     add_warnings(database, checked, is_preview=is_dry)
     printer.print_notes()
+    warn_of_incomplete_offices(checked.list_reopened())
     printer.print_outcome(checked.read, checked.plan, now)
     progress.end_log(summary_of(checked.plan))
 

@@ -11,7 +11,6 @@ from typing import Final
 import click
 
 from chassis.domain.actor_region import with_region
-from chassis.domain.places import Places
 from cli.common import city_context
 from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.dates import to_local_time
@@ -21,7 +20,7 @@ from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database, identity_database
 from cli.common.suggestions import did_you_mean
 from onehall.contracts.actors import Actor
-from onehall.contracts.city import Directory
+from onehall.contracts.city import Directory, office_code
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.responses.item_opening import DepartmentItem
 from services.cases.catalogue import cache, store
@@ -29,6 +28,8 @@ from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.withdrawal import require_items
+from services.cases.city.cross_region.city_directory import Places
+from services.cases.city.cross_region.office_gaps import find_gap
 from services.cases.item_editing.opening import commands, queries
 from services.identity.people.staff import store as staff
 
@@ -86,6 +87,7 @@ def open_items(
     if len(staffed) < len(possible) and (codes or not staffed):
         raise click.ClickException(translate("nothing was opened: officers are missing"))
     _print_doubts(closed, set(staffed))
+    warn_of_incomplete_offices([catalogue.get(code) for code in staffed])
     if is_dry:
         click.echo(translate("{count:,} would be opened; nothing was changed").format(count=len(staffed)))
         return
@@ -161,6 +163,24 @@ def _print_doubts(rows: Sequence[DepartmentItem], opened: set[str]) -> None:
 
 def _examples(names: Sequence[str]) -> str:
     return ", ".join(names[:_MAX_EXAMPLES]) + (", ..." if len(names) > _MAX_EXAMPLES else "")
+
+
+def warn_of_incomplete_offices(opened: Sequence[ServiceItem]) -> None:
+    """Name the offices whose services the pages would not open."""
+    if not opened:
+        return
+    places = Places.of(city_context.read_directory(None)[0])
+    gaps = dict.fromkeys(find_gap(places, item) for item in opened)
+    for gap in filter(None, gaps):
+        office = office_code(gap.authority, gap.region)
+        if gap.lacks_name:
+            line = translate("warning: the office {office} has no full name, so its documents may bear a wrong one")
+            print_errors([line.format(office=office)])
+        if gap.lacks_reviewer:
+            line = translate("warning: the office {office} has no reviewing authority, so its refusals name none")
+            print_errors([line.format(office=office)])
+    if any(gaps):
+        print_errors([translate("Enter what is missing at /operator/city/offices, or in the city's workbook.")])
 
 
 def warn_of_missing_officers(items: Sequence[ServiceItem]) -> None:

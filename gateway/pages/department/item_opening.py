@@ -70,7 +70,8 @@ async def open_or_close(page: ThisPage, q: SearchText = "", tab: SearchText = ""
         try:
             changed = await page.call(cases.set_items_online, wish == "open", code, q)
         except InvalidInput as invalid:
-            fault = page.translate("opening.broken", code=invalid.faults[0]["value"][0])
+            key = "opening.office-incomplete" if invalid.faults[0]["rule"] == "office" else "opening.broken"
+            fault = page.translate(key, code=invalid.faults[0]["value"][0])
             return await _show(page, q, tab, number, 422, done=count and wish, count=count, left=0, fault=fault)
         count += len(changed["codes"])
         if not changed["left"] or time.monotonic() > deadline:

@@ -53,7 +53,9 @@ async def withdraw_or_restore_item(page: ThisPage, code: str) -> Response:
         return render_confirmation(page, question)
     try:
         await page.call_as_oneself(cases.set_item_withdrawn, code, is_withdrawn)
-    except InvalidInput:
+    except InvalidInput as invalid:
+        if invalid.faults[0]["rule"] == "office":
+            return await _show(page, code, 422, t("opening.office-incomplete"))
         return await _show(page, code, 422, t("versions.is-part" if is_withdrawn else "versions.cannot-restore"))
     return RedirectResponse(f"{home}/versions", 303)
 

@@ -26,6 +26,8 @@ class DepartmentItem(TypedDict):
     documents: int
     has_forms: bool
     doubts: NotRequired[list[Doubt]]
+    awaits_office: NotRequired[bool]
+    """No page opens it until its office has a full name and a reviewing authority."""
     takes_additions: NotRequired[bool]
     suggestions: NotRequired[dict[str, str]]
     """What is proposed for it, each with the search that finds it on its page."""

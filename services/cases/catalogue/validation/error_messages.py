@@ -483,6 +483,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "辦理「{step}」的部門在本區劃沒有審批人員。請運維人員添加；已有帳號的，請本人先登錄一次",
         "the department of “{step}” has no officer for this region; have one added, or ask them to sign in once",
     ),
+    "office-incomplete": (
+        "“{office}”还缺少机构全称或行政复议机关。请运维人员在“本市设置”的“办理单位”中填写",
+        "「{office}」還缺少機構全稱或行政複議機關。請運維人員在「本市設置」的「辦理單位」中填寫",
+        "the office “{office}” lacks its full name or reviewing authority; an operator enters both at /operator/city",
+    ),
     "region-in-bundle": (
         "“{bundle}”还包含要移除的区县的事项，请先修改它",
         "「{bundle}」還包含要移除的區縣的事項，請先修改它",

@@ -18,9 +18,11 @@ from services.cases.catalogue.data_import.importer import ListReader, ReadList
 from services.cases.catalogue.data_import.report import BrokenList, Line, Report
 from services.cases.catalogue.data_import.sheet_reader import Content
 from services.cases.catalogue.errors import BrokenCatalogue
-from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.compiler import Description
+from services.cases.city.cross_region import office_gaps
+from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.current_directory import read_directory
 from services.cases.item_editing.importing.differences import Difference, list_differences, remember_list, withdraw_gone
 from services.cases.item_editing.importing.named_list import NamedList
@@ -49,6 +51,21 @@ class CheckedList:
     def list_services(self) -> list[ServiceDifference]:
         names = {code: kind.name for code, kind in self.plan.links.types.items()}
         return [difference.view(names) for difference in self.differences]
+
+    def list_reopened(self) -> list[ServiceItem]:
+        """Return the withdrawn services that come back open."""
+        reopened = []
+        for code in self.plan.changed:
+            description = self.plan.versions[code].description
+            if self.plan.current[code].is_withdrawn and description["online"]:
+                reopened.append(self.catalogue.handovers.apply(description))
+        return reopened
+
+    def require_offices(self, database: Database) -> None:
+        """Raise `BrokenList` if a service would come back open although its office is incomplete."""
+        reopened = self.list_reopened()
+        if reopened and (errors := office_gaps.list_errors(Places.of(read_directory(database)[0]), reopened)):
+            raise _locate_errors(BrokenCatalogue(errors), self.read)
 
     def save(self, session: Session, name: str, author: str, now: datetime, *, withdraws: bool) -> int:
         """Return how many services were withdrawn. Raise `BrokenList`."""

@@ -66,6 +66,7 @@ class UploadProcess:
         checked = check_list(
             self._database, catalogue, files, mapping, report, self._note_progress, options.get("list_name", "")
         )
+        checked.require_offices(self._database)
         add_warnings(self._database, checked, is_preview=True)
         stored = UploadReport(findings=describe_findings(report))
         stored["counts"] = Counter(difference.kind for difference in checked.differences)

@@ -12,16 +12,19 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.department_filter import Competence
+from chassis.domain.responses.office_gaps import IncompleteOffice, ItemsWithOfficeGaps
 from onehall.contracts import automatic_approval
 from onehall.contracts.actors import Actor
+from onehall.contracts.city import office_code
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_opening import DepartmentItem, DepartmentItems, Doubt, State
+from onehall.contracts.responses.item_opening import DepartmentItem, Doubt, State
 from services.cases.catalogue import store
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.home_page import count_filings
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import missing_to_open, split_by_region, states_documents
+from services.cases.city.cross_region.office_gaps import OfficeGap, find_gap
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access
 from services.cases.item_editing import store as drafts
@@ -34,6 +37,7 @@ from services.cases.item_editing.review import agreements
 from services.cases.rules.workflow.states import OFFICER, SUPERVISOR
 
 PAGE_SIZE: Final = 30
+OPENABLE: Final = ("guide", "no-documents")
 # the catalogue in memory follows a moment later, and the page after a press must already show the change
 _STATES = text(
     "SELECT code, content ->> 'online' = 'true' AS is_open,"
@@ -141,11 +145,14 @@ def _rows_with_drafts(tx: Transaction, q: str) -> list[DepartmentItem]:
     return [row for row in rows.values() if access.is_editor(tx.actor) or row.get("draft") in drafts.IN_REVIEW]
 
 
-def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = (), page: int = 1) -> DepartmentItems:
+def list_department_items(
+    tx: Transaction, q: str = "", states: Sequence[str] = (), page: int = 1
+) -> ItemsWithOfficeGaps:
     rows = _rows_with_drafts(tx, q)
     shown = [row for row in rows if not states or row["state"] in states or row.get("draft") in states]
     ready = [row for row in rows if row["state"] == "guide"]
     shown += [row for row in ready if not set(row["doubts"]).isdisjoint(states)]
+    office_gaps = _mark_office_gaps(tx, rows)
     mark_automatic(tx, rows)
     if automatic_approval.TAB in states:
         mark_candidates(tx, rows)
@@ -173,11 +180,34 @@ def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = 
         "lacking_situation": sum(map(awaits_no_situation, _find(tx, ""))),
         "counts": dict(Counter(each for row in rows for each in (row["state"], row.get("draft")) if each)),
         "doubts": dict(Counter(doubt for row in ready for doubt in row["doubts"])),
+        "office_gaps": office_gaps,
+        "awaiting_office": sum("awaits_office" in row for row in ready),
         "page": page,
         "pages": pages,
         "bundles": agreements.list_waiting(tx),
         "forms": paper_forms.list_waiting(tx),
     }
+
+
+def _mark_office_gaps(tx: Transaction, rows: Sequence[DepartmentItem]) -> list[IncompleteOffice]:
+    """Return the incomplete offices, also those of services that a command or an older release has opened."""
+    offices: dict[OfficeGap, IncompleteOffice] = {}
+    for row in rows:
+        if row["state"] == "withdrawn" or row["code"] not in tx.catalogue:
+            continue
+        gap = find_gap(tx.places, tx.catalogue.get(row["code"]))
+        if gap is None:
+            continue
+        if row["state"] in OPENABLE:
+            row["awaits_office"] = True
+        offices[gap] = IncompleteOffice(
+            authority=gap.authority,
+            region=gap.region,
+            entry=office_code(gap.authority, gap.region) if gap.is_listed else None,
+            lacks_name=gap.lacks_name,
+            lacks_reviewer=gap.lacks_reviewer,
+        )
+    return list(offices.values())
 
 
 def _has(q: str, code: str, *names: Mapping[str, str]) -> bool:

@@ -9,6 +9,7 @@ from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.responses.item_opening import ItemsChanged
 from services.cases.catalogue.cooperative_yield import let_others_run
 from services.cases.catalogue.errors import BrokenCatalogue
+from services.cases.city.cross_region.office_gaps import find_gap
 from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.item_editing.opening import commands, queries
 from services.cases.rules.validation import field_error
@@ -23,14 +24,19 @@ class OpeningEntrypoints(CasesBase):
 
     @rpc
     def set_items_online(self, online: bool, code: str | None = None, q: str = "") -> ItemsChanged:
-        """Open or close one item, or without a `code` the next batch of all that match `q`."""
+        """Open or close one item, or without a `code` the next batch of all that match `q`. An item whose office is
+        incomplete stays closed."""
         with self.transaction() as tx:
             items = [item for item in queries.supervised_items(tx, q) if code in (None, item.code)]
             if code is not None and not items:
                 raise NotFound("item", code)
             rows = queries.list_states(tx.session, tx.catalogue, items)
-        states = ("open",) if not online else ("guide", "no-documents") if code else ("guide",)
-        codes = [row["code"] for row in rows if row["state"] in states]
+            incomplete = {item.code for item in items if online and find_gap(tx.places, item)}
+        states = ("open",) if not online else queries.OPENABLE if code else ("guide",)
+        wanted = [row["code"] for row in rows if row["state"] in states]
+        codes = [each for each in wanted if each not in incomplete]
+        if wanted and not codes:
+            raise InvalidInput([field_error("/code", "office", wanted[:1])])
         try:
             changed = commands.set_online(
                 self.database, codes[:BATCH_SIZE], self.actor.subject, let_others_run, online=online

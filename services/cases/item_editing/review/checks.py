@@ -12,9 +12,10 @@ from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import WITHDRAWN, ServiceItem
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.source import bundle_updates
-from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.compiler import Description, split_by_region
 from services.cases.catalogue.source.publishing import Plan, plan_edits
 from services.cases.catalogue.validation.error_messages import item_error
+from services.cases.city.cross_region import office_gaps
 from services.cases.core.handling import staffing
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import queries
@@ -64,6 +65,7 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
     errors += [
         error for description in new for error in _errors_of_staffing(tx, tx.catalogue.handovers.apply(description))
     ]
+    errors += office_gaps.list_errors(tx.places, _list_opened(tx, new, published))
     errors += bundle_updates.list_errors(tx.session, {item["code"]: item for item in new})
     for draft in drafts:
         if split_by_region(draft.source).keys() <= plan.skipped.keys():
@@ -74,6 +76,17 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
         return None, as_problems(sources[0], errors)
     warnings = as_problems(sources[0], backward_compatibility.array_warnings(tx.session, new, tx.now))
     return plan, [*problems, *(each | {"is_warning": True} for each in warnings)]
+
+
+def _list_opened(tx: Transaction, new: Sequence[Description], published: dict[str, ServiceItem]) -> list[ServiceItem]:
+    """Return the items that were not open in their authority's name. A correction of an open one is never held up."""
+    opened = []
+    for description in new:
+        item = tx.catalogue.handovers.apply(description)
+        before = published.get(item.code)
+        if before is None or not before.is_online or before.authority != item.authority:
+            opened.append(item)
+    return opened
 
 
 def _errors_of_staffing(tx: Transaction, item: ServiceItem) -> Iterator[ItemError]:

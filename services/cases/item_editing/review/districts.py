@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from chassis.db import change_log
+from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue import withdrawal
-from services.cases.catalogue.errors import ItemError
+from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.validation.error_messages import item_error
+from services.cases.city.cross_region import office_gaps
 from services.cases.core.transaction import Transaction
 from services.cases.filing.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing import store
@@ -31,9 +33,17 @@ def list_errors(draft: Draft, removed: list[str], items: Mapping[str, ServiceIte
             yield item_error(draft.code, "$.regions", "region-in-bundle", bundle=bundle.name)
 
 
+def list_restoration_errors(tx: Transaction, codes: Iterable[str]) -> list[ItemError]:
+    """An item that was open when it was withdrawn is open again once it is restored."""
+    items = [tx.catalogue.handovers.apply(catalogue_store.load_last_open(tx.session, code)[0]) for code in codes]
+    return office_gaps.list_errors(tx.places, items)
+
+
 def restore_added(tx: Transaction, draft: Draft, published: Draft, approver: str) -> None:
     added = [code for code in split_by_region(draft.source) if code not in published.base_versions]
     if known := store.load_published_versions(tx.session, added):
+        if errors := list_restoration_errors(tx, known):
+            raise BrokenCatalogue(errors)
         for code in withdrawal.restore(tx.session, known, tx.now, tx.catalogue):
             change_log.record(tx.session, "item", code, "restored", approver)
 

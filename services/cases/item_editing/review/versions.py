@@ -21,6 +21,7 @@ from services.cases.filing.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing import commands, queries
 from services.cases.item_editing import store as drafts
 from services.cases.item_editing.domain import Draft
+from services.cases.item_editing.review import districts
 from services.cases.item_editing.review.queries import names_in
 from services.cases.rules.validation import field_error
 from services.cases.rules.workflow.states import SUPERVISOR
@@ -74,6 +75,8 @@ def set_withdrawn(tx: Transaction, code: str, is_withdrawn: bool) -> None:
     item = _own_item(tx, queries.require_own(tx, code), code)
     if item is None or item.code != code or not tx.actor.has_role(SUPERVISOR):
         raise NotPermitted("withdraw_items")
+    if item.is_withdrawn and not is_withdrawn and districts.list_restoration_errors(tx, [code]):
+        raise InvalidInput([field_error("/code", "office", code)])
     try:
         if is_withdrawn and withdrawal.withdraw(tx.session, [code], None, tx.now, tx.catalogue):
             notify_of_withdrawal(tx.session, code, None, tx.now)

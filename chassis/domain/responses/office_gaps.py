@@ -1,0 +1,23 @@
+"""The offices that lack what their services need to be opened."""
+
+from __future__ import annotations
+
+from typing import NotRequired, TypedDict
+
+from onehall.contracts.responses.item_opening import DepartmentItems
+
+
+class IncompleteOffice(TypedDict):
+    """`entry` is its code in the city's directory, if it is listed there."""
+
+    authority: str
+    region: str
+    entry: str | None
+    lacks_name: bool
+    lacks_reviewer: bool
+
+
+class ItemsWithOfficeGaps(DepartmentItems):
+    office_gaps: NotRequired[list[IncompleteOffice]]
+    awaiting_office: NotRequired[int]
+    """Counts the guides that wait for these offices."""
