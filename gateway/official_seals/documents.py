@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from chassis.domain.responses.notices import NoticeToSeal, number_of
 from gateway.i18n import CATALOGUES
 from gateway.official_seals.seal_position import position_of
 from gateway.official_seals.service import PDF, Document, Refused, Sealed
 from gateway.printing.certificates.download import SEALED_LANGUAGE
 from gateway.printing.certificates.template_context import date_line
+from gateway.printing.notices import name_notice
 from onehall.contracts.collection import ANSWER
 
 OFD: Final = "application/ofd"
@@ -18,14 +20,35 @@ UNSEALED_PART: Final = f"{0:012d}-{0:016x}"
 """The object in the file store with the document that the service was asked to seal."""
 
 _NO_CERTIFICATE: Final[dict[str, Any]] = {"paper": None, "holder": None, "fields": []}
-"""A library of certificates gets neither the values nor the holder of a proof as data."""
+"""A library of certificates gets neither the values nor the holder of a proof or a notice as data."""
 
 
 def of(task: dict[str, Any], pdf: bytes) -> Document:
     """Return the document for the seal service. `task` is one of `cases.take_due_seals`."""
-    printed = task["proof"] | _NO_CERTIFICATE if "proof" in task else task["printed"]
+    if "notice" in task:
+        printed = _describe_notice(task["notice"]) | _NO_CERTIFICATE
+    elif "proof" in task:
+        printed = task["proof"] | _NO_CERTIFICATE
+    else:
+        printed = task["printed"]
     position = position_of(pdf, date_line(printed, CATALOGUES[SEALED_LANGUAGE]))
     return Document(task["id"], pdf, position, _data(printed), task["identifier"])
+
+
+def _describe_notice(request: NoticeToSeal) -> dict[str, Any]:
+    notice = request["notice"]
+    return {
+        "name": {SEALED_LANGUAGE: name_notice(notice, CATALOGUES[SEALED_LANGUAGE])},
+        "number": number_of(notice),
+        "issuer": {
+            "name": notice["issuer"],
+            "authority": request["authority"],
+            "official_code": request["official_code"],
+            "seal": request["seal"],
+        },
+        "issued_on": notice["issued_on"],
+        "valid_until": None,
+    }
 
 
 def _data(printed: dict[str, Any]) -> dict[str, Any]:

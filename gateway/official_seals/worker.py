@@ -19,8 +19,10 @@ from chassis.util.poll_intervals import scaled
 from gateway import city, metrics
 from gateway.files.store import STORE_ERRORS, FileStore, in_thread
 from gateway.files.upload_streaming import part_with
+from gateway.i18n import CATALOGUES
 from gateway.official_seals import documents
 from gateway.official_seals.service import NoAnswer, Refused, Sealed, SealService
+from gateway.printing import notices, printer, templates
 from gateway.printing.certificates.download import SEALED_LANGUAGE, render_result
 from gateway.printing.proofs.download import render_for_seal
 from gateway.rpc.calls import InternalError
@@ -162,6 +164,9 @@ class Sealer:
         await city.refresh(self._rpc)
         if "proof" in task:
             pdf = await render_for_seal(task["proof"], self._base_url)
+        elif "notice" in task:
+            data = notices.template_data(task["notice"]["notice"], CATALOGUES[SEALED_LANGUAGE], self._base_url)
+            pdf = await printer.render(data, templates.RESULT)
         else:
             pdf = await render_result(self._rpc, self._store, task["printed"], SEALED_LANGUAGE, self._base_url)
         # without a line break at its end, the signature that follows would break the rules for archives (ISO 19005-2,

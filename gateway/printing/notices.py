@@ -1,46 +1,53 @@
-"""Prints a notice with the template of results. It has room for a stamp, and no verification code."""
+"""The texts of a notice, for the template of results."""
 
 from __future__ import annotations
 
 from datetime import date
 from typing import Any
 
-from starlette.responses import Response
-
 from chassis.domain.remedies import describe_remedy
-from chassis.domain.responses.notices import Notice
-from gateway.files.download_names import attachment, build_file_name
+from chassis.domain.responses.notices import Notice, number_of
 from gateway.i18n import Catalogue
-from gateway.printing import printer, templates
+from gateway.printing.certificates.template_context import date_line, describe_code
 from gateway.printing.typesetting import script_of
 
 
-async def respond_with_pdf(notice: Notice, translate: Catalogue) -> Response:
-    data = template_data(notice, translate)
-    name = build_file_name(data["title"], data["service"], extension="pdf")
-    headers = printer.HEADERS | {"Content-Disposition": attachment(name, f"{data['number']}.pdf")}
-    return Response(await printer.render(data, templates.RESULT), media_type="application/pdf", headers=headers)
+def name_notice(notice: Notice, translate: Catalogue) -> str:
+    title = translate(f"case-notice.title.{notice['kind']}")
+    if notice["withdrawn_on"]:
+        return translate("case-notice.title-withdrawn", title=title)
+    return title
 
 
-def template_data(notice: Notice, translate: Catalogue) -> dict[str, Any]:
+def describe_copy(notice: Notice, translate: Catalogue, base_url: str) -> dict[str, Any]:
+    """Return the texts of a document without a seal. It has room for a stamp, and says how to get a sealed one."""
+    data = template_data(notice, translate, base_url)
+    if notice["kind"] == "correction":
+        return data
+    remark = translate(f"case-notice.copy.{notice['seal']}")
+    if "code" in notice:
+        # the code has the place beside the date
+        data["lines"].insert(0, remark)
+    else:
+        data["verify"] = remark
+    return data
+
+
+def template_data(notice: Notice, translate: Catalogue, base_url: str) -> dict[str, Any]:
     department = translate.pick(notice["issuer"]) or translate.word("department", notice["department"])
     issued = date.fromisoformat(notice["issued_on"])
-    title = translate(f"case-notice.title.{notice['kind']}")
-    # the letter keeps it apart from the numbers of results
-    number = f"{notice['case']}-N{notice['sequence']}"
     lines = [translate(f"case-notice.opening.{notice['kind']}")]
     if notice["withdrawn_on"]:
-        title = translate("case-notice.title-withdrawn", title=title)
         lines.insert(0, translate("case-notice.withdrawn", day=translate.day(notice["withdrawn_on"])))
-    return {
+    data = {
         **script_of(translate),
-        "title": title,
+        "title": name_notice(notice, translate),
         "service": translate.pick(notice["item_name"]),
         "title-size": 22,
         "department": department,
         "day": {"year": issued.year, "month": issued.month, "day": issued.day},
         "number-label": translate("result.number"),
-        "number": number,
+        "number": number_of(notice),
         "photo": None,
         "lines": lines,
         "columns": [translate("result.column-field"), translate("result.column-answer")],
@@ -48,12 +55,15 @@ def template_data(notice: Notice, translate: Catalogue) -> dict[str, Any]:
         "annex": [],
         "parts": _list_parts(notice, translate),
         "issuer": translate("result.issued-by", department=department),
-        "issued": translate("result.issued-on", day=translate.day(notice["issued_on"])),
+        "issued": date_line(notice, translate),
         "valid": None,
         "qr": None,
-        "verify": "" if notice["kind"] == "correction" else translate("case-notice.unsealed"),
-        "footer": number,
+        "verify": "",
+        "footer": number_of(notice),
     }
+    if "code" in notice:
+        data |= describe_code(notice["code"], translate, base_url)
+    return data
 
 
 def _list_rows(notice: Notice, translate: Catalogue) -> list[tuple[str, str]]:
@@ -87,6 +97,8 @@ def _list_parts(notice: Notice, translate: Catalogue) -> list[dict[str, Any]]:
     if notice["kind"] == "non-acceptance":
         parts[translate("result.reason")] = note
         parts[translate("result.review")] = describe_remedy(notice["remedy"], translate.language).paragraphs
+    elif notice["kind"] == "extension":
+        parts[translate("result.reason")] = note
     else:
         parts[translate("case-notice.note")] = note
     if notice["awaited"]:

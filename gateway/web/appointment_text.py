@@ -9,6 +9,7 @@ from typing import Final
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
+from onehall.contracts.events.limits import EXTENSION
 
 SUSPENDED: Final = "case.suspended"
 
@@ -51,8 +52,10 @@ def in_one_line(appointment: dict[str, str], translate: Catalogue) -> str:
 
 def event_of(entry: HistoryEntry) -> str:
     """Return the name by which pages call an entry of the history. The event `case.suspended` also says that there is
-    an appointment, and whether it was moved or called off."""
+    an appointment, and whether it was moved or called off. `case.limit-moved` may be an extension."""
     details = entry.get("details") or {}
+    if details.get("moved_by") == EXTENSION:
+        return "case.limit-extended"
     if entry["event"] != SUSPENDED or not {"appointment", "called_off"} & details.keys():
         return str(entry["event"])
     if "appointment" not in details:

@@ -564,6 +564,8 @@ class Due(TypedDict):
     days_left: int | None
     is_tentative: bool
     """true while the public holidays of that year are not published"""
+    is_extended: NotRequired[bool | None]
+    """true once a supervisor has extended the limit (`extend_limit`)"""
     answer_on: NotRequired[str | None]
     """where applicants read it: the last working day within the promised limit"""
 
@@ -940,8 +942,8 @@ class CaseAction(TypedDict):
     the applicant for the photo that the certificate shows"""
     note: NotRequired[str | None]
     """the applicant reads it. Needed with `not_accept`, `refuse`, `accept_and_refuse`, `delegate`, `transfer`,
-    `return_papers`, `return_to_step`, `take_back` and `reopen`, with `request_correction` without `missing`,
-    and with `suspend` without `appointment`"""
+    `return_papers`, `return_to_step`, `take_back`, `reopen` and `extend_limit`, with `request_correction`
+    without `missing`, and with `suspend` without `appointment`"""
     form: NotRequired[dict[str, Any] | None]
     for_whom: NotRequired[NewForWhom | None]
     """with `correct` and `supply`: replaces the earlier answer as a whole"""

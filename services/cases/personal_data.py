@@ -190,7 +190,10 @@ TABLES: Final[Tables] = {
     "record_proofs": Personal(
         "holder", merge=MOVE, closing=DELETE, export="proofs.items", retention=Keep("until 30 days after its last day")
     ),
-    "proof_seals": PartOf("id", "record_proofs.id", export=_DERIVED),
+    "proof_seals": (
+        PartOf("id", "record_proofs.id", export=_DERIVED),
+        PartOf("id", "case_notices.id", export=_DERIVED),
+    ),
     # Copies
     "companies": Personal(
         "members", merge=MOVE, closing=DELETE, export="memberships", retention=Keep("while the person is a member")

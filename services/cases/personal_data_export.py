@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from sqlalchemy import ARRAY, JSON, Integer, literal_column, select
+from sqlalchemy import JSON, literal_column, select
 
 from chassis.domain.case_record import Grounds
 from chassis.domain.responses.own_downloads import OwnDownloads
@@ -28,6 +28,7 @@ from services.cases.core.forms import loader as form_loader
 from services.cases.core.joint_parts import store as joint
 from services.cases.core.offers import store as offers
 from services.cases.core.offers.domain import can_see
+from services.cases.core.store import NOTICES_OF_CASE
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view
 from services.cases.documents import own_downloads
@@ -37,7 +38,6 @@ from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.views import attachment_view
 from services.cases.documents.confirmations import store as confirmations
 from services.cases.documents.declarations import store as declarations
-from services.cases.documents.notices import store as notices
 from services.cases.documents.notices.queries import summarize_notices
 from services.cases.documents.records import retention as records
 from services.cases.documents.results import store as results
@@ -134,7 +134,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     numbers = [case.number for case in rows[:size]]
     cases = store.cases.c
     form = literal_column(form_loader.of_case(), JSON).label("form")
-    with_notice = literal_column(notices.SEQUENCES_OF_CASE, ARRAY(Integer)).label("notices")
+    with_notice = literal_column(NOTICES_OF_CASE, JSON).label("notices")
     columns = select(cases.number, form, cases.for_whom, with_notice)
     stored = {row.number: row for row in tx.session.execute(columns.where(cases.number.in_(numbers)))}
     entries = store.load_histories(tx, numbers)
@@ -167,7 +167,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
             "files": [attachment_view(file) for file in attached if not (file.is_of_step or file.is_result)],
             "downloads": OwnDownloads(
                 result=own_downloads.describe_result(tx, case, issued[case.number]),
-                notices=summarize_notices(entries[case.number], stored[case.number].notices),
+                notices=summarize_notices(tx, entries[case.number], dict(stored[case.number].notices or ())),
                 forms=[] if answers is None else own_downloads.list_forms(tx, case, answers),
                 uploads=own_downloads.list_uploads(tx, case, attached),
             ),

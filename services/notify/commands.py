@@ -22,6 +22,7 @@ from onehall.contracts.events import (
     CaseEvent,
     CaseEvidenceAnswered,
     CaseEvidenceOverdue,
+    CaseLimitMoved,
     CaseReopened,
     CaseResultRevoked,
     CaseResumed,
@@ -44,12 +45,14 @@ from onehall.contracts.events import (
     SecurityChanged,
     WorkShared,
 )
+from onehall.contracts.events.limits import EXTENSION
 from services.notify import recipients, store
 from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
 from services.notify.kinds.table import (
     APPOINTMENT_MADE,
     APPOINTMENT_MOVED,
     APPOINTMENT_OFF,
+    LIMIT_EXTENDED,
     OF_OUTCOMES,
     REOPENED_RESTORED,
     REOPENED_REVOKED,
@@ -91,7 +94,7 @@ def notify_applicant(session: Session, envelope: Envelope) -> None:
         notice, item = str(uuid.uuid5(JOINT_FILINGS, event.joint)), event.joint_item
     about = (event.applicant, envelope.time, event.number, item)
     text_key, day = _appointment(event) or (
-        _revocation(event) or _name_outcome(event) or envelope.type,
+        _revocation(event) or _name_outcome(event) or _name_extension(event) or envelope.type,
         _answer_by(envelope),
     )
     message = store.Notice(notice, text_key, *about, answer_by=day, is_helped=envelope.actor == AGENT)
@@ -108,6 +111,12 @@ def _precedes_decision(envelope: Envelope) -> bool:
 def _name_outcome(event: CaseEvent) -> str | None:
     if isinstance(event, CaseApproved) and f"case.{event.outcome}" in OF_OUTCOMES:
         return f"case.{event.outcome}"
+    return None
+
+
+def _name_extension(event: CaseEvent) -> str | None:
+    if isinstance(event, CaseLimitMoved) and event.moved_by == EXTENSION:
+        return LIMIT_EXTENDED
     return None
 
 

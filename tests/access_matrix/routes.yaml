@@ -120,6 +120,7 @@ routes:
   GET /api/v1/cases/{number}/evidence: {names: case evidence}
   POST /api/v1/cases/{number}/evidence/{document}: {names: evidence, may: citizen counter, sends: {action: use}}
   GET /api/v1/cases/{number}/notices/{sequence}: {names: case-notice}
+  GET /api/v1/cases/{number}/notices/{sequence}/sealed: {names: case-notice}
   GET /api/v1/cases/{number}/result: {names: result}
   GET /api/v1/cases/{number}/result/draft: {names: case}
   GET /api/v1/cases/{number}/result/details: {names: result}
@@ -272,6 +273,7 @@ routes:
   GET /cases/{number}/news: {names: case, sends: {after: 0}}
   GET /cases/{number}/messages: {names: case}
   GET /cases/{number}/notices/{sequence}: {names: case-notice}
+  GET /cases/{number}/notices/{sequence}/sealed: {names: case-notice}
   GET /cases/{number}/result: {names: result}
   GET /cases/{number}/result.pdf: {names: result}
   GET /cases/{number}/result/sealed: {names: result}

@@ -69,6 +69,8 @@ EXAMPLE = {
     "taker": "market-regulation",
     "way": "counter",
     "due_on": "2026-12-15",
+    "moved_by": "extension",
+    "statutory_due_on": "2026-12-29",
     "limit": "promised",
     "level": 1,
     "hall": "civic-centre",

@@ -339,6 +339,36 @@ class Question(Course):
         journey.pending = ""
 
 
+class Extend(Correct):
+    """A supervisor extends the limit. Then the clock stops for a correction, and the ten days are still there."""
+
+    name = "extend"
+
+    def act(self, journey: Journey) -> None:
+        city = journey.city
+        url = f"/cases/{journey.number}"
+        city.staff_api.act(journey.number, "accept")
+        case = city.staff_api.read(url)
+        supervisor = Person.new(role="officer supervisor")
+        city.register(supervisor, department=case["department"])
+        city.own_api(supervisor).act(journey.number, "extend_limit", note="需要补充现场核查。")
+        journey.extended_until = city.staff_api.read(url)["due"]["statutory_on"]
+        journey.record("limit.extended", journey.extended_until > case["due"]["statutory_on"], case["due"])
+        self.request(journey, {"document": journey.item.documents[0]})
+
+    def respond(self, journey: Journey, agent: Agent) -> None:
+        _send_correction(journey, agent, {}, journey.item.documents[0])
+        _require_status(journey, "accepted")
+        journey.pending = ""
+        due = journey.city.staff_api.read(f"/cases/{journey.number}")["due"]
+        journey.record("limit.kept", due["is_extended"] and due["statutory_on"] >= journey.extended_until, due)
+
+    def why_not(self, combination: Combination) -> str | None:
+        if combination.service.name != "imported":
+            return "only a licence is extended, and the others vary the imported one"
+        return None
+
+
 class Withdraw(Course):
     name = "withdraw"
 
@@ -427,6 +457,7 @@ COURSES = (
     Correct(),
     Recheck(),
     Question(),
+    Extend(),
     Withdraw(),
     Renew(),
     ChangeLicence(),

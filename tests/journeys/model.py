@@ -143,6 +143,7 @@ class Journey:
     """The case in which somebody else has typed the applicant's ID number."""
     forms: list[FilledForm] = field(default_factory=list)
     """The form as it was filed, and after each correction."""
+    extended_until: str = ""
     granted_line: str = ""
     """What the officer has typed into the draft of the result before pressing another button."""
     pending: str = ""

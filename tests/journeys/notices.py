@@ -11,6 +11,7 @@ _TITLES = {
     "case.provisionally-accepted": "容缺受理通知书",
     "case.not-accepted": "不予受理决定书",
     "case.correction-requested": "补正告知书",
+    "case.limit-moved": "延长办理期限告知书",
 }
 
 

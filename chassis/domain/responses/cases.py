@@ -34,6 +34,8 @@ class DueView(TypedDict):
     days_left: int | None
     is_tentative: bool
     """true while the public holidays of that year are not published"""
+    is_extended: NotRequired[bool]
+    """true once a supervisor has extended the limit (`extend_limit`)"""
     answer_on: NotRequired[Annotated[str, date] | None]
     """where applicants read it: the last working day within the promised limit"""
 

@@ -1,12 +1,13 @@
-"""The dated documents that a case gets before its decision (Administrative Licensing Law, article 32)."""
+"""The dated documents that a case gets before its decision (Administrative Licensing Law, articles 32 and 42)."""
 
 from __future__ import annotations
 
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from chassis.domain.remedies import Remedy
+from chassis.domain.responses.records import SealedFile, SealState
 
-NoticeKind = Literal["acceptance", "provisional-acceptance", "non-acceptance", "correction"]
+NoticeKind = Literal["acceptance", "provisional-acceptance", "non-acceptance", "correction", "extension"]
 
 
 class NoticeSummary(TypedDict):
@@ -16,6 +17,7 @@ class NoticeSummary(TypedDict):
     issued_on: str
     withdrawn_on: str | None
     """the day on which a case that was not accepted was reopened"""
+    seal: SealState
 
 
 class RequestedThing(TypedDict):
@@ -45,7 +47,37 @@ class NoticeContent(TypedDict):
     answer_by: str | None
     note: str | None
     remedy: Remedy | None
+    code: NotRequired[str]
+    """for `/verify`. Only a notice that was to be sealed has it, and `region`"""
+    region: NotRequired[str]
 
 
 class Notice(NoticeSummary, NoticeContent):
     case: str
+    sealed: SealedFile | None
+
+
+class NoticeToSeal(TypedDict):
+    notice: Notice
+    authority: str
+    official_code: str | None
+    seal: str | None
+    """the name of the authority's seal at the seal service"""
+
+
+class VerifiedNotice(NoticeSummary):
+    """What anybody with the code of a notice may know."""
+
+    number: str
+    item_name: dict[str, str]
+    department: str
+    issuer: dict[str, str]
+    applicant: str | None
+    """masked"""
+    sha256: str | None
+    """of the sealed file"""
+
+
+def number_of(notice: Notice) -> str:
+    # the letter keeps it apart from the numbers of results
+    return f"{notice['case']}-N{notice['sequence']}"

@@ -20,8 +20,8 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, IdempotencyKeyHeader, Language, Limit
 from gateway.files.multipart import FileForm
 from gateway.i18n import CATALOGUES, preferred
+from gateway.printing import notice_download
 from gateway.printing.certificates.download import download, download_sealed, unprinted_in
-from gateway.printing.notices import respond_with_pdf
 from gateway.rpc.methods import cases
 from gateway.web.state import get_state
 from onehall.contracts.files import RESULT_DOCUMENT
@@ -65,7 +65,9 @@ async def download_result(
 @router.get(
     "/cases/{number:code}/notices/{sequence:id}",
     response_class=Response,
-    responses={200: {"content": {"application/pdf": FILE}, "description": "a PDF without an electronic seal"}},
+    responses={
+        200: {"content": {"application/pdf": FILE}, "description": "a PDF, with the electronic seal if it has one"}
+    },
 )
 async def download_notice(
     request: Request,
@@ -76,14 +78,38 @@ async def download_notice(
     lang: ResultLanguage = None,
     purpose: Purpose = None,
 ) -> Response:
-    """Download the notice of an acceptance, a non-acceptance or a request for corrections. `sequence` is that of its
-    entry in the history.
+    """Download the notice of an acceptance, a non-acceptance, a request for corrections or an extension. `sequence` is
+    that of its entry in the history. In `zh-Hans` it is the sealed PDF, once there is one. Other copies say that they
+    have no seal.
 
     The response is 404 for other entries, for imported ones, and for those from before release 0.9.
     """
     language = lang or preferred(request.headers.get("accept-language", ""))
     notice = await services.by(actor).call(cases.get_notice, number, sequence, purpose)
-    return await respond_with_pdf(notice, CATALOGUES[language])
+    state = get_state(request)
+    return await notice_download.download(state.files.store, notice, CATALOGUES[language], state.settings.base_url)
+
+
+@router.get(
+    "/cases/{number:code}/notices/{sequence:id}/sealed",
+    response_class=Response,
+    responses={
+        200: {
+            "content": {"application/pdf": FILE, "application/ofd": FILE},
+            "description": "the notice as the seal service has returned it, usually a signed PDF",
+        }
+    },
+)
+async def download_sealed_notice(
+    request: Request, services: Services, actor: CasesActor, number: str, sequence: int, purpose: Purpose = None
+) -> Response:
+    """Download a notice with the electronic seal of its issuer. It is in Chinese, and its bytes are always the same.
+
+    The response is 409 while the seal is on its way: try again some minutes later. It is 404 if the notice gets no
+    seal, or if its seal was withdrawn.
+    """
+    notice = await services.by(actor).call(cases.get_notice, number, sequence, purpose)
+    return await notice_download.download_sealed(get_state(request).files.store, notice)
 
 
 @router.get("/cases/{number:code}/result/draft", response_model=ResultDraft)

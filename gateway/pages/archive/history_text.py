@@ -97,6 +97,8 @@ def _describe_details(words: Wording, entry: Entry) -> Iterator[str]:
         yield " → ".join(t.word("department", details[side]) for side in ("giver", "taker") if side in details)
     if day := details.get("until") or details.get("due_on"):
         yield words.pair(t("archive.deadline"), t.day(day))
+    if details.get("statutory_due_on"):
+        yield words.pair(t("case-notice.row.statutory"), t.day(details["statutory_due_on"]))
     if details.get("appointment"):
         yield in_one_line(details["appointment"], t)
     if details.get("erased"):

@@ -220,6 +220,8 @@ class ReasonedForm(ActionForm):
     """Another action with the same result for the applicant, whose texts that page uses."""
     text_uses: tuple[str | None, ...] = (None, "refusal")
     """The purposes of the standard texts that it offers. Texts for approvals give no reason for a refusal."""
+    approval_error: str = "refusal.is-approval"
+    """The error for a reason that only says "approved"."""
 
     def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
         consequences = [translate("refusal.objecting")]
@@ -247,6 +249,16 @@ class NonAcceptanceForm(ReasonedForm):
 class ReopenForm(ReasonedForm):
     def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
         return list(describe_restored(file, translate))
+
+
+class ExtensionForm(ReasonedForm):
+    def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
+        consequences = []
+        if file["case"]["due"]["state"] in ("overdue", "escalated"):
+            consequences.append(translate("extension.stays-late"))
+        if "renewal" in file:
+            consequences.append(translate("extension.renewal", day=translate.day(file["renewal"]["last_day"])))
+        return consequences
 
 
 _IN_PAGE_ORDER: Final = (
@@ -286,6 +298,7 @@ _IN_PAGE_ORDER: Final = (
     RefusalForm("refuse", Layout.CUSTOM, "case.refused"),
     RefusalForm("accept_and_refuse", Layout.CUSTOM, "case.refused", worded_as="refuse"),
     NonAcceptanceForm("not_accept", event="case.not-accepted"),
+    ExtensionForm("extend_limit", event="case.limit-moved", text_uses=(None,), approval_error="extension.no-reason"),
     ReopenForm("reopen", event="case.reopened", text_uses=(None,)),
 )
 FORMS: Final = {form.name: form for form in _IN_PAGE_ORDER}

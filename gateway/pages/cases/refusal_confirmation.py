@@ -1,4 +1,5 @@
-"""Decisions that the applicant learns of at once, and that cannot be undone: refusing, not accepting, reopening.
+"""Decisions that the applicant learns of at once, and that cannot be undone: refusing, not accepting, reopening, and
+extending the time limit.
 
 Staff confirm each on a page of its own, where they write the reason. A note from the case's page is filled in there,
 unless the note is worded as an approval: then staff have probably pressed the wrong button.
@@ -54,13 +55,13 @@ def reasons_in(posted: FormData) -> list[tuple[str, str]]:
     return [(name, reason) for name in names if (reason := text_in(posted, name))]
 
 
-def reason_error(reason: str, translate: Catalogue) -> str:
+def reason_error(reason: str, translate: Catalogue, approval_error: str = "refusal.is-approval") -> str:
     """Return an error message that says why staff cannot use this text as the reason of a refusal. Return an empty
     string if they can."""
     if not reason:
         return translate("refusal.reason-needed")
     is_approval = _APPROVAL.fullmatch(_NO_LETTER.sub("", reason))
-    return translate("refusal.is-approval", reason=reason) if is_approval else ""
+    return translate(approval_error, reason=reason) if is_approval else ""
 
 
 def possible_in(file: CaseFile) -> Sequence[str]:

@@ -194,6 +194,12 @@ def _then(case: CaseView, day_unit: str | None, translate: Catalogue) -> str:
     if not expected or case["decision"]:
         return ""
     if due["state"] in ("overdue", "escalated"):
-        return translate("stands.late", day=translate.day(expected))
-    sentence = "stands.hear-about" if due["is_tentative"] else "stands.hear-by"
-    return translate(sentence, day=translate.day(expected))
+        sentence = translate("stands.late", day=translate.day(expected))
+    else:
+        key = "stands.hear-about" if due["is_tentative"] else "stands.hear-by"
+        sentence = translate(key, day=translate.day(expected))
+    last_day = due["statutory_on"] or due["on"]
+    if due.get("is_extended") and case["status"] == "accepted" and last_day:
+        extension = translate("stands.extended", day=translate.day(last_day))
+        return translate("stands.sentences", first=sentence, second=extension)
+    return sentence

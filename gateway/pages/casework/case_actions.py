@@ -140,11 +140,10 @@ async def _handle_button(page: Page, number: str, action: str, posted: FormData,
         # question. Show the form with what was typed
         return await show_page(page, number, posted=posted)
     if action in REASONED:
-        error = (
-            refusal_confirmation.reason_error(refusal_confirmation.note_in(posted, action), page.translate)
-            if is_confirmed(posted)
-            else ""
-        )
+        error = ""
+        if is_confirmed(posted):
+            reason = refusal_confirmation.note_in(posted, action)
+            error = refusal_confirmation.reason_error(reason, page.translate, REASONED[action].approval_error)
         if error or not is_confirmed(posted):
             return await _ask_before_refusing(page, number, action, posted, error)
     if is_bare_correction(posted, action):

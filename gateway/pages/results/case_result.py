@@ -15,9 +15,9 @@ from gateway.i18n import is_language
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.cases.held_licence import FOR_CASE
 from gateway.pages.casework import second_officer_confirmation
+from gateway.printing import notice_download
 from gateway.printing.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
 from gateway.printing.certificates.template_context import describe_checked, describe_withholding
-from gateway.printing.notices import respond_with_pdf
 from gateway.questions.answer_text import granted_in_words, stated_in_words
 from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, is_cancelled, is_confirmed, render_confirmation
@@ -129,7 +129,18 @@ async def download_result(page: ThisPage, number: str, language: Annotated[str, 
 async def download_notice(page: ThisPage, number: str, sequence: int) -> Response:
     if not _may_download(page):
         return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
-    return await respond_with_pdf(await page.call(cases.get_notice, number, sequence), page.translate)
+    notice = await page.call(cases.get_notice, number, sequence)
+    return await notice_download.download(page.state.files.store, notice, page.translate, page.state.settings.base_url)
+
+
+@router.get("/{number:code}/notices/{sequence:id}/sealed", dependencies=[MayBeSaved])
+async def download_sealed_notice(page: ThisPage, number: str, sequence: int) -> Response:
+    if _may_download(page):
+        notice = await page.call(cases.get_notice, number, sequence)
+        if notice["sealed"]:
+            return await notice_download.download_sealed(page.state.files.store, notice)
+    # the case's page says what has become of the seal
+    return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
 
 
 @router.get("/{number:code}/result/sealed", dependencies=[MayBeSaved])

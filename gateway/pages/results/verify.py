@@ -37,12 +37,14 @@ async def open_link(page: ThisPage, code: str) -> Response:
 
 async def _verify(page: Page, code: str, posted: dict[str, str] | None = None) -> Response:
     try:
-        found = await page.rpc.call(cases.get_verification, code[:LONGEST_COPY])
+        found = await page.rpc.call(cases.get_verification, code[:LONGEST_COPY], with_notices=True)
     except TooManyAttempts as error:
         minutes = -(-int(error.args[0]) // 60)
         return _form(page, 429, page.translate("verify.too-many", minutes=minutes))
     except NotFound:
         return _form(page, 404, page.translate("verify.unknown"))
+    if notice := found.get("notice"):
+        return page.render("results/verify_notice.html", headers=_NO_STORE, notice=notice, posted=posted)
     if proof := found.get("proof"):
         text = describe_record(proof["record"], page.translate) if proof["record"] else None
         period = describe_period(proof["period"], page.translate)

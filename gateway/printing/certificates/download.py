@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from starlette.responses import Response
 
+from chassis.domain.responses.records import SealedFile
 from chassis.formats.errors import FileRefused
 from chassis.util.poll_intervals import scaled
 from gateway.files import lost_files
@@ -172,9 +173,13 @@ async def download_sealed(
         return only_headers(headers=printer.HEADERS)
     found: dict[str, Any] = await rpc.by(actor).call(cases.download_sealed_result, number, purpose)
     sealed = found["sealed"]
-    with translate_store_errors():
-        document = await in_thread(store.require, sealed["id"], part_with(sealed["sha256"]))
+    document = await read_sealed(store, sealed)
     return await _record_and_respond(rpc, actor, number, SEALED_LANGUAGE, found, document, sealed["media_type"])
+
+
+async def read_sealed(store: FileStore, sealed: SealedFile) -> bytes:
+    with translate_store_errors():
+        return await in_thread(store.require, sealed["id"], part_with(sealed["sha256"]))
 
 
 async def _record_and_respond(

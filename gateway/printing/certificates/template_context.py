@@ -45,7 +45,6 @@ def template_data(
 
 def frame_data(printed: Mapping[str, Any], department: str, translate: Catalogue, base_url: str) -> dict[str, Any]:
     """Return the heading and the closing of a document that can be verified: a result or a proof."""
-    url = f"{base_url}/verify/{printed['code']}"
     title = translate.pick(printed["name"])
     issued = date.fromisoformat(printed["issued_on"])
     return {
@@ -59,14 +58,21 @@ def frame_data(printed: Mapping[str, Any], department: str, translate: Catalogue
         "columns": [translate("result.column-field"), translate("result.column-answer")],
         "issuer": translate("result.issued-by", department=department),
         "issued": date_line(printed, translate),
+        **describe_code(printed["code"], translate, base_url),
+        "footer": translate("result.footer", number=printed["number"]),
+    }
+
+
+def describe_code(code: str, translate: Catalogue, base_url: str) -> dict[str, Any]:
+    url = f"{base_url}/verify/{code}"
+    return {
         "verify": translate("result.verify-at"),
         "address": url,
         "shown-address": f"{base_url}/verify",
         "code-label": translate("result.code"),
-        "code": printed["code"],
+        "code": code,
         "qr": qr(url),
-        "qr-alt": translate("result.qr-alt", code=printed["code"]),
-        "footer": translate("result.footer", number=printed["number"]),
+        "qr-alt": translate("result.qr-alt", code=code),
     }
 
 

@@ -7,14 +7,19 @@ from typing import Any, Final
 
 from starlette.responses import Response
 
-from chassis.domain.responses.records import PrintedProof, Proof, SealedFile
+from chassis.domain.responses.records import PrintedProof, Proof
 from gateway.files.download_names import attachment, build_file_name
-from gateway.files.store import FileStore, in_thread, translate_store_errors
-from gateway.files.upload_streaming import part_with
+from gateway.files.store import FileStore
 from gateway.http.head_requests import is_head, only_headers
 from gateway.i18n import CATALOGUES
 from gateway.printing import pdf_page_images, printer, templates
-from gateway.printing.certificates.download import SEAL_WAIT_SECONDS, SEALED_LANGUAGE, Printout, SealMissing
+from gateway.printing.certificates.download import (
+    SEAL_WAIT_SECONDS,
+    SEALED_LANGUAGE,
+    Printout,
+    SealMissing,
+    read_sealed,
+)
 from gateway.printing.proofs.template_context import template_data
 from gateway.rpc.calls import Calls
 from gateway.rpc.methods import cases
@@ -45,7 +50,7 @@ async def download(calls: Calls, store: FileStore, proof_id: str, language: str,
     proof = found["printed"]
     if found["sealed"] and language == SEALED_LANGUAGE:
         media_type = found["sealed"]["media_type"]
-        document = await _read_sealed(store, found["sealed"])
+        document = await read_sealed(store, found["sealed"])
     else:
         media_type = _PDF
         document = await printer.render(_describe_copy(proof, language, base_url), templates.RESULT)
@@ -65,7 +70,7 @@ async def print_out(
     found = await calls.call(cases.download_proof, proof_id)
     sealed = found["sealed"]
     if sealed and sealed["media_type"] == _PDF:
-        return Printout(await pdf_page_images.sheets(await _read_sealed(store, sealed)), SEALED_LANGUAGE)
+        return Printout(await pdf_page_images.sheets(await read_sealed(store, sealed)), SEALED_LANGUAGE)
     if needs_seal and found["printed"]["seal"] != "none":
         raise SealMissing(is_unprintable=sealed is not None)
     data = _describe_copy(found["printed"], language, base_url)
@@ -77,8 +82,3 @@ def _describe_copy(proof: PrintedProof, language: str, base_url: str) -> dict[st
     data = template_data(proof, translate, base_url)
     data["lines"].insert(0, translate("result.copy-without-seal"))
     return data
-
-
-async def _read_sealed(store: FileStore, sealed: SealedFile) -> bytes:
-    with translate_store_errors():
-        return await in_thread(store.require, sealed["id"], part_with(sealed["sha256"]))

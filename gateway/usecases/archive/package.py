@@ -58,7 +58,7 @@ class Packer:
             _add_copy(record, path, form["document"], made[path])
         for notice in export.get("notices", ()):
             path = f"notices/{notice['sequence']}.pdf"
-            data = notices.template_data(notice, self.translate)
+            data = notices.describe_copy(notice, self.translate, self.base_url)
             made[path] = await _render(data, templates.RESULT)
             _add_copy(record, path, data["number"], made[path], data["title"])
         pdfs = await asyncio.to_thread(self.describe_pdfs, export, self.translate, self.zone)

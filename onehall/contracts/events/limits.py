@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Final
 
 from onehall.contracts.events.cases import CaseEvent
+
+EXTENSION: Final = "extension"
+"""The `moved_by` of `CaseLimitMoved` if a supervisor has extended the limit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,12 +26,16 @@ class CaseLimitMoved(CaseEvent):
 
     The promised limit now ends on `due_on`, and the applicant's last day is `until`. A limit that has not changed is
     `-`.
+
+    After an extension by a supervisor, `moved_by` is `extension`, and `statutory_due_on` is the new last day by law.
     """
 
     type = "case.limit-moved"
 
     due_on: str = "-"
     until: str = "-"
+    moved_by: str = "-"
+    statutory_due_on: str = "-"
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any, Final
 
 from sqlalchemy import text
 
 from chassis.domain.case_record import SCHEMA_VERSION, CaseRecord, Export, Licence, Offer, Office
-from chassis.domain.responses.notices import Notice
+from chassis.domain.responses.notices import Notice, number_of
 from chassis.domain.text_placeholders import UNREADABLE
+from chassis.domain.working_days import start_of
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from onehall.contracts.collection import OUTCOMES
@@ -71,6 +73,7 @@ def export_case(tx: Transaction, number: str, with_internal: bool = False) -> Ex
     of_staff = Inventory()
     internal = collect_internal(tx, case, of_staff, attached) if with_internal else None
     add_erasures(tx, record, internal)
+    notices = _collect_notices(tx, found, inventory) if found.notices else []
     export: Export = {
         "record": record,
         "internal": internal,
@@ -80,8 +83,8 @@ def export_case(tx: Transaction, number: str, with_internal: bool = False) -> Ex
     }
     if forms := collect_forms(tx, case, record, inventory):
         export["forms"] = forms
-    if found.notices:
-        export["notices"] = _collect_notices(tx, found, inventory)
+    if notices:
+        export["notices"] = notices
     if case.collection and case.collection in OUTCOMES:
         export["collection"] = case.collection
     return export
@@ -90,8 +93,14 @@ def export_case(tx: Transaction, number: str, with_internal: bool = False) -> Ex
 def _collect_notices(tx: Transaction, found: store.LoadedCase, inventory: Inventory) -> list[Notice]:
     notices = load_notices(tx, found.case.number)
     readable = {notice["sequence"] for notice in notices}
-    for sequence in sorted(set(found.notices) - readable):
+    for sequence in sorted(dict(found.notices).keys() - readable):
         inventory.add_gap("key-lost", f"notices/{sequence}.pdf")
+    for notice in notices:
+        if sealed := notice["sealed"]:
+            issued_at = start_of(date.fromisoformat(notice["issued_on"]))
+            inventory.add_sealed("notices", sealed, "sealed", number_of(notice), issued_at)
+        elif notice["seal"] == "awaited":
+            inventory.add_gap("seal-awaited", number_of(notice))
     return notices
 
 

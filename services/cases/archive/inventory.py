@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Final
 
 from chassis.domain.case_record import File, FileOrigin, Gap, GapKind, StoredFile
+from chassis.domain.responses.records import SealedFile
 from chassis.util.timestamps import time_view
 from onehall.contracts.files import EXTENSIONS, MEDIA_TYPES
 from services.cases.documents.attachments.domain import CLEAN, Attachment
@@ -25,6 +27,23 @@ class Inventory:
     def next_path(self, folder: str, media_type: str | None) -> str:
         """No part of a path comes from a user."""
         return f"{folder}/{len(self.files) + 1:03}.{_EXTENSIONS.get(media_type or '', 'bin')}"
+
+    def add_sealed(self, folder: str, sealed: SealedFile, origin: FileOrigin, belongs_to: str, at: datetime) -> None:
+        path = self.next_path(folder, sealed["media_type"])
+        file = File(
+            path=path,
+            name=None,
+            origin=origin,
+            belongs_to=belongs_to,
+            at=time_view(at),
+            media_type=sealed["media_type"],
+            length=sealed["length"],
+            sha256=sealed["sha256"],
+            is_removed=False,
+            is_included=True,
+        )
+        self.files.append(file)
+        self.stored[path] = {"id": sealed["id"], "parts": None}
 
     def add_attachment(self, folder: str, attachment: Attachment, origin: FileOrigin, belongs_to: str) -> None:
         path = self.next_path(folder, attachment.media_type)

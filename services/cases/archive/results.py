@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain import case_record
+from chassis.domain.responses.records import SealedFile
 from chassis.domain.working_days import day_of
 from chassis.util.timestamps import time_view
 from services.cases.archive.history import load_people
@@ -102,21 +103,9 @@ def _describe(tx: Transaction, result: Result, printed: Mapping[str, Any]) -> ca
 def _add_sealed_files(tx: Transaction, result: Result, inventory: Inventory) -> None:
     rows = tx.session.execute(_SEALED, {"id": result.id}).all()
     for row in rows:
-        path = inventory.next_path("results", row.media_type)
-        file = case_record.File(
-            path=path,
-            name=None,
-            origin="withdrawn-seal" if row.is_withdrawn else "sealed",
-            belongs_to=result.document_number,
-            at=time_view(row.made_at),
-            media_type=row.media_type,
-            length=row.length,
-            sha256=row.sha256,
-            is_removed=False,
-            is_included=True,
-        )
-        inventory.files.append(file)
-        inventory.stored[path] = {"id": row.id, "parts": None}
+        sealed = SealedFile(id=row.id, length=row.length, sha256=row.sha256, media_type=row.media_type)
+        origin: case_record.FileOrigin = "withdrawn-seal" if row.is_withdrawn else "sealed"
+        inventory.add_sealed("results", sealed, origin, result.document_number, row.made_at)
     is_planned = official_seal_store.find(tx.session, result.id) is not None
     if is_planned and result.status == VALID and all(row.is_withdrawn for row in rows):
         inventory.add_gap("seal-awaited", result.document_number)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
+from chassis.db import feature_gates
 from chassis.domain.responses.cases import CaseView
 from chassis.domain.withholding import OF_APPROVAL, OF_REFUSAL, is_reply
 from onehall.contracts.collection import ANSWER
@@ -29,6 +30,7 @@ from services.cases.core.second_officer.domain import REOPEN
 from services.cases.core.second_officer.requirement import end_request, needs_second_officer, require_second_officer
 from services.cases.core.transaction import Transaction
 from services.cases.documents.declarations import verification
+from services.cases.documents.notices import seals as notice_seals
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import issuance, succession
 from services.cases.documents.results import store as result_store
@@ -42,7 +44,7 @@ from services.cases.documents.results.edits import Edits, read_edits
 from services.cases.documents.results.holder_check import fit_to_holder
 from services.cases.documents.results.licences.approval import Approval, require_approval
 from services.cases.documents.results.plan import ResultPlan
-from services.cases.rules.workflow import actions, states, step_rules
+from services.cases.rules.workflow import actions, deadlines, states, step_rules
 from services.cases.rules.workflow.action_context import Details, Missing
 from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.base_action import Action
@@ -212,6 +214,17 @@ class HandOutResult(Handler):
             raise ActionNotAllowed(self.rule.name, REVOKED)
 
 
+class ExtendLimit(Handler):
+    @staticmethod
+    def is_offered(tx: Transaction, case: Case) -> bool:
+        # Version skew with 0.9: it cannot show a case with this notice, and a reopening there loses the days.
+        return deadlines.is_in_time(case, tx.now) and feature_gates.is_finished(tx.session, "1.0.0")
+
+    def require_possible(self, change: Change) -> None:
+        if not self.is_offered(self.tx, self.case):
+            raise ActionNotAllowed(self.rule.name, self.case.status)
+
+
 class Transfer(Handler):
     def require_possible(self, change: Change) -> None:
         cross_region.require_office(change.case, self.tx.places)
@@ -233,6 +246,8 @@ class Reopen(Handler):
 
     def follow(self, change: Change) -> None:
         end_request(self.tx, self.case)
+        if self.case.status == states.NOT_ACCEPTED:
+            notice_seals.withdraw_non_acceptance(self.tx, self.case.number)
         if self.case.decision == "approved":
             staff_notifications.notify_lost_basis(self.tx, change.case)
         verification.cancel_check(self.tx, change.case)
@@ -250,6 +265,7 @@ HANDLERS: Final[Mapping[str, type[Handler]]] = {
     "assign": Assign,
     states.ANNOUNCE: HandOutResult,
     "deliver": HandOutResult,
+    states.EXTEND_LIMIT: ExtendLimit,
     "transfer": Transfer,
     "withdraw": Withdraw,
     REOPEN: Reopen,

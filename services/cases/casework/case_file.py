@@ -267,7 +267,7 @@ def file_of(
         **_for_staff(tx, found, item, actions, names, language, earlier),
     }
     _add_for_whom(tx, file["case"], found)
-    file["notices"] = summarize_notices(rows, found.notices)
+    file["notices"] = summarize_notices(tx, rows, dict(found.notices))
     add_statutory_dates(tx, file, case, procedure, rows)
     if case_opinions:
         file["opinions"] = [consultations.opinion_view(tx.actor, case, each, names, rows) for each in case_opinions]

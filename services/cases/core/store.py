@@ -39,6 +39,7 @@ from sqlalchemy.types import TypeEngine
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.responses.records import SealState
 from chassis.messaging import outbox
 from onehall.contracts.actors import Actor
 from onehall.contracts.events import DocumentsUndone
@@ -156,6 +157,12 @@ _LOAD_WITH_FORM = Prepared(
     "case_with_form",
     f"SELECT {', '.join(_FIELDS)}, {form_loader.of_case()} AS form FROM cases WHERE number = :number",  # noqa: S608
 )
+NOTICES_OF_CASE: Final = """(
+    SELECT json_agg(json_build_array(sequence, CASE WHEN code_hash IS NULL THEN 'none' ELSE coalesce((
+        SELECT CASE WHEN sha256 IS NULL THEN 'awaited' ELSE 'sealed' END FROM proof_seals WHERE id = notice.id
+    ), 'none') END)) FROM case_notices AS notice WHERE notice.number = cases.number
+)"""
+"""A column for a query of `cases`: each entry of the history that has a notice, with the state of its seal."""
 _TO_SHOW = f"""
     SELECT {", ".join(_FIELDS)}, {form_loader.of_case()} AS form, (
         SELECT json_agg(json_build_object('owner', owner, 'reference', reference) ORDER BY added_at, owner, reference)
@@ -169,7 +176,7 @@ _TO_SHOW = f"""
         OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint),
         (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
         (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins,
-        ARRAY(SELECT sequence FROM case_notices WHERE case_notices.number = cases.number),
+        {NOTICES_OF_CASE},
         for_whom, (SELECT content FROM result_entries WHERE result_entries.number = cases.number), begun_from,
         EXISTS (SELECT FROM erasures WHERE number = cases.number AND erasures.status IN ('proposed', 'asked'))
     FROM cases
@@ -374,8 +381,8 @@ class LoadedCase(NamedTuple):
     """The encrypted record of whom it is for."""
     result_entries: bytes | None = None
     """What an officer has typed into the draft of its result, encrypted."""
-    notices: Sequence[int] = ()
-    """The sequences of the entries in its history that have a notice."""
+    notices: Sequence[tuple[int, SealState]] = ()
+    """The sequence of each entry in its history that has a notice, with the state of its seal."""
     begun_from: str | None = None
     """The number of the case of which it is a second attempt."""
     has_erasure_request: bool = False
@@ -530,7 +537,7 @@ def _make_loaded(tx: Transaction, row: Sequence[Any], read: form_loader.Reader =
         origins.parse(prefilled),
         for_whom,
         result_entries,
-        notices,
+        notices or (),
         begun_from,
         has_erasure_request,
         is_form_unreadable=answers is None,

@@ -89,13 +89,16 @@ def due_view(case: Case) -> DueView:
     `days_left` is only given while the clock is stopped. While the clock runs, readers count from the date, so that a
     saved list is still right tomorrow. `is_tentative` says that the holidays of that year are not published yet.
     """
-    return {
+    view: DueView = {
         "state": due_state(case),
         "on": iso(case.due_on) if case.clock_from else None,
         "statutory_on": iso(case.statutory_due_on) if case.clock_from else None,
         "days_left": None if case.clock_from else case.promised_left,
         "is_tentative": case.is_due_tentative,
     }
+    if case.is_extended:
+        view["is_extended"] = True
+    return view
 
 
 def promise_view(case: Case, calendar: Calendar, now: datetime) -> DueView:

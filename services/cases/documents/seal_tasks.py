@@ -1,4 +1,4 @@
-"""The RPCs of the worker that calls the seal service, for results and for proofs."""
+"""The RPCs of the worker that calls the seal service, for results, proofs and notices."""
 
 from __future__ import annotations
 
@@ -11,8 +11,10 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.cases.core.second_officer.domain import UNDO_WINDOW
 from services.cases.core.transaction import Transaction
+from services.cases.documents import seal_queue
 from services.cases.documents.attachments.views import to_check_view
-from services.cases.documents.records import proof_seals
+from services.cases.documents.notices import seals as notice_seals
+from services.cases.documents.records import seal_requests
 from services.cases.documents.results import (
     abandoned_seals,
     domain,
@@ -53,17 +55,30 @@ def take_due_seals(tx: Transaction, most: int) -> list[dict[str, Any]]:
 
     Each has its `id`, the `identifier` that the seal service has given, and either `printed`, the content of the
     document to be sealed, or `withdrawn_for`, the reason why the seal has to be withdrawn. With
-    `keeps_file`, the withdrawal leaves the sealed file in the store. Proofs come after results, and have `proof` in
-    place of `printed`.
+    `keeps_file`, the withdrawal leaves the sealed file in the store. Proofs and notices come after results, and have
+    `proof` or `notice` in place of `printed`.
     """
     _require_platform(tx.actor)
     most = min(most, MAX_BATCH_SIZE)
     seals = official_seal_store.take_due(tx.session, tx.now, tx.now + LEASE, most)
-    proofs = proof_seals.take_due(tx, tx.now + LEASE, most - len(seals))
-    repeated = abandoned_seals.take_due(tx.session, tx.now, most - len(seals) - len(proofs))
-    tasks = [*_tasks_of(tx, seals), *proofs, *repeated]
+    queued = _take_queued(tx, most - len(seals))
+    repeated = abandoned_seals.take_due(tx.session, tx.now, most - len(seals) - len(queued))
+    tasks = [*_tasks_of(tx, seals), *queued, *repeated]
     kept = withdrawn_seals.load_digests(tx.session, [task["id"] for task in tasks if "withdrawn_for" in task])
     return [task | {"keeps_file": task["id"] in kept} for task in tasks]
+
+
+def _take_queued(tx: Transaction, most: int) -> list[dict[str, Any]]:
+    identifiers = seal_queue.take_due(tx.session, tx.now, tx.now + LEASE, most)
+    if not identifiers:
+        return []
+    tasks: list[dict[str, Any]] = []
+    for seal_id, proof in seal_requests.list_to_seal(tx, list(identifiers)).items():
+        tasks.append({"id": seal_id, "identifier": identifiers.pop(seal_id), "proof": proof})
+    if identifiers:
+        for seal_id, notice in notice_seals.list_to_seal(tx, list(identifiers)).items():
+            tasks.append({"id": seal_id, "identifier": identifiers[seal_id], "notice": notice})
+    return tasks
 
 
 def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[dict[str, Any]]:
@@ -119,7 +134,7 @@ def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document:
     official_seal_store.save_document(tx.session, seal_id, _truncate(identifier), **metadata, now=tx.now)
     seal = official_seal_store.find_by_id(tx.session, seal_id)
     if seal is None or seal.sha256 is None:
-        if digest := proof_seals.save_document(tx.session, seal_id, _truncate(identifier), metadata):
+        if digest := seal_queue.save_document(tx.session, seal_id, _truncate(identifier), metadata):
             return digest
         # a worker that was held up must not remove the file that another one has stored
         kept = withdrawn_seals.load_digests(tx.session, [seal_id]).get(seal_id)
@@ -139,7 +154,7 @@ def put_off_seal(tx: Transaction, seal_id: str, identifier: str | None, fault: s
     """Schedule another request to the seal service. `fault` is the reason if it has refused."""
     _require_platform(tx.actor)
     official_seal_store.reschedule(tx.session, seal_id, _truncate(identifier), _truncate(fault), tx.now)
-    proof_seals.reschedule(tx.session, seal_id, _truncate(identifier), _truncate(fault), tx.now)
+    seal_queue.reschedule(tx.session, seal_id, _truncate(identifier), _truncate(fault), tx.now)
     if identifier:
         abandoned_seals.record_response(tx.session, seal_id, _truncate(identifier), tx.now)
 

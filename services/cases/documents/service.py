@@ -42,9 +42,9 @@ class DocumentEntrypoints(
     save_withdrawn_seal = rpc_in_transaction(seal_tasks.save_withdrawn_seal)
 
     @rpc
-    def get_verification(self, code: str) -> dict[str, Any]:
+    def get_verification(self, code: str, with_notices: bool = False) -> dict[str, Any]:
         with self.transaction() as tx:
-            found = verification.verify(tx, self._result_keys(), code)
+            found = verification.verify(tx, self._result_keys(), code, with_notices)
         if isinstance(found, ServiceError):
             raise found
         return found

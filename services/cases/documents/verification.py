@@ -1,4 +1,4 @@
-"""What anybody learns from the code of a result or a proof."""
+"""What anybody learns from the code of a result, a proof or a notice."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from typing import Any
 from chassis.db import rate_limits
 from onehall.contracts.errors import NotFound, ServiceError
 from services.cases.core.transaction import Transaction
+from services.cases.documents.notices import queries as notices
 from services.cases.documents.records import proof_views
 from services.cases.documents.results import (
     domain,
@@ -24,10 +25,13 @@ from services.cases.documents.results.views import (
 from services.cases.rules.case_number import filing_day
 
 
-def verify(tx: Transaction, keys: ResultKeys, code: object) -> dict[str, Any] | ServiceError:
+def verify(
+    tx: Transaction, keys: ResultKeys, code: object, with_notices: bool = False
+) -> dict[str, Any] | ServiceError:
     """Return what anybody with the code of a result may know about it, or an error.
 
-    The caller raises the error after the commit, because the failed attempt must be counted.
+    The caller raises the error after the commit, because the failed attempt must be counted. Notices are only for
+    callers that ask for them, because API clients would take a valid document for a granted one.
     """
     buckets = keys.of_ip()
     exceeded = rate_limits.take(tx.session, buckets, tx.now)
@@ -39,6 +43,9 @@ def verify(tx: Transaction, keys: ResultKeys, code: object) -> dict[str, Any] | 
         if proof := proof_views.find_verification(tx, code_hash):
             rate_limits.refund(tx.session, buckets)
             return proof
+        if with_notices and (notice := notices.find_verification(tx, code_hash)):
+            rate_limits.refund(tx.session, buckets)
+            return {"notice": notice}
         return NotFound("result")
     rate_limits.refund(tx.session, buckets)
     result, content = found

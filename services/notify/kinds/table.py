@@ -23,6 +23,7 @@ from services.notify.kinds.topics import ACTION, DIGESTS, DRAFTS, PROGRESS, RATI
 APPOINTMENT_MADE: Final = "case.appointment-made"
 APPOINTMENT_MOVED: Final = "case.appointment-moved"
 APPOINTMENT_OFF: Final = "case.appointment-off"
+LIMIT_EXTENDED: Final = "case.limit-extended"
 REOPENED_REVOKED: Final = "case.reopened-revoked"
 REOPENED_RESTORED: Final = "case.reopened-restored"
 REVOKED_RESTORED: Final = "case.result-revoked-restored"
@@ -136,6 +137,13 @@ OF_OUTCOMES: Final = _by_name(
          true_while=("approved",), superseded_by=("case.acknowledged", *_REVOKED), sms_template="decided"),
 )
 """These replace `case.approved` for an enquiry and for a report."""
+
+OF_EXTENSIONS: Final = _by_name(
+    # the law demands that the applicant is told, so this is no mere progress
+    Kind(LIMIT_EXTENDED, ACTION, Audience.APPLICANT, pages.CASE, fields.CASE, Reference.CASE,
+         at_night=AtNight.WAITS, true_while=_OPEN),
+)
+"""This replaces `case.limit-moved` if a supervisor has extended the limit."""
 
 OF_REVOCATIONS: Final = _by_name(
     # this stays true, because the old document is void
@@ -349,6 +357,7 @@ KINDS: Final[Mapping[str, Kind]] = _by_name(
     *OF_CASES.values(),
     *OF_APPOINTMENTS.values(),
     *OF_OUTCOMES.values(),
+    *OF_EXTENSIONS.values(),
     *OF_REVOCATIONS.values(),
     *REMINDERS.values(),
     *OF_TICKETS.values(),

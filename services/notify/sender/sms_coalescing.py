@@ -18,7 +18,15 @@ from chassis.db.database import Session
 from onehall.contracts.events import RatingInvited
 from services.notify.domain import SMS
 from services.notify.kinds.definition import AtNight
-from services.notify.kinds.table import OF_APPOINTMENTS, OF_CASES, OF_OUTCOMES, OF_REVOCATIONS, REQUESTS, kind_of
+from services.notify.kinds.table import (
+    OF_APPOINTMENTS,
+    OF_CASES,
+    OF_EXTENSIONS,
+    OF_OUTCOMES,
+    OF_REVOCATIONS,
+    REQUESTS,
+    kind_of,
+)
 from services.notify.kinds.topics import ACTION
 from services.notify.sender.delivery_attempt_types import Claim
 
@@ -29,7 +37,7 @@ INVITATION_SECONDS: Final = 45
 seconds."""
 HELD: Final = "deferred coalescing"
 
-_KINDS: Final = OF_CASES | OF_APPOINTMENTS | OF_OUTCOMES | OF_REVOCATIONS
+_KINDS: Final = OF_CASES | OF_APPOINTMENTS | OF_OUTCOMES | OF_EXTENSIONS | OF_REVOCATIONS
 _ESSENTIAL: Final = [*REQUESTS, *OF_OUTCOMES, "question.asked", "case.approved", "case.refused", "case.not-accepted"]
 _URGENT: Final = [kind.name for kind in _KINDS.values() if kind.topic == ACTION]
 

@@ -94,6 +94,7 @@ short-subjects:
   case.result-revoked: Result now invalid
   case.evidence-answered: Check your document
   case.evidence-overdue: A document is late
+  case.limit-extended: We need more time
   case.limit-moved: Dates have changed
   case.lapsed: Ended, not complete
   case.reopened: Application reopened
@@ -825,6 +826,13 @@ events:
       Your application for "{{ item }}" ({{ number }}) needs a document. We requested it from the organisation that issues it, but have no answer in time.
 
       You can hand in the document yourself on the page of your application, or continue to wait.
+
+  case.limit-extended:
+    subject: "We need more time for your application: {{ item }}"
+    body: |
+      We cannot decide on your application for "{{ item }}" ({{ number }}) within its time limit. We have extended the limit by ten working days, as the law allows.
+
+      The page of your application has the notice, with the reason and the new last day. You do not need to do anything.
 
   case.limit-moved:
     subject: "Your application has new dates: {{ item }}"

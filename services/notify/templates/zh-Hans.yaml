@@ -710,6 +710,13 @@ events:
 
       您可以在申请页面自行提交，也可以继续等待。
 
+  case.limit-extended:
+    subject: "您的申请延期办理：{{ item }}"
+    body: |
+      您申请的“{{ item }}”（{{ number }}）不能在规定期限内作出决定，已依法延长10个工作日。
+
+      延期理由和新的办结日期，请查看申请页面上的告知书。您无需办理任何手续。
+
   case.limit-moved:
     subject: "您的申请日期有变：{{ item }}"
     body: |

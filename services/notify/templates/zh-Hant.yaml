@@ -710,6 +710,13 @@ events:
 
       您可以在申請頁面自行提交，也可以繼續等待。
 
+  case.limit-extended:
+    subject: "您的申請延期辦理：{{ item }}"
+    body: |
+      您申請的「{{ item }}」（{{ number }}）不能在規定期限內作出決定，已依法延長10個工作天。
+
+      延期理由和新的辦結日期，請查看申請頁面上的告知書。您無需辦理任何手續。
+
   case.limit-moved:
     subject: "您的申請日期有變：{{ item }}"
     body: |

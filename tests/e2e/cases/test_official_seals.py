@@ -45,6 +45,15 @@ def sealed(people: People, number: str) -> bytes:
     return wait_until("the document is sealed", fetch)
 
 
+def update(platform: Platform, statement: str) -> None:
+    with (
+        closing(psycopg2.connect(platform.environment["ONEHALL_CASES_DATABASE_URL"])) as cases,
+        cases.cursor() as cursor,
+    ):
+        cursor.execute(statement)
+        cases.commit()
+
+
 def test_a_citizen_gets_a_document_with_a_verifiable_official_seal(
     browser,  # noqa: F811
     base,  # noqa: F811
@@ -72,6 +81,17 @@ def test_a_citizen_gets_a_document_with_a_verifiable_official_seal(
     assert {"language": "zh-Hans", "sha256": hashlib.sha256(document).hexdigest()} in digests
 
 
+def test_a_notice_of_acceptance_has_a_verifiable_official_seal(people: People, platform: Platform, tmp_path) -> None:
+    number = people.file().raise_for_status().json()["number"]
+    sequence = people.act("clerk", number, "accept").raise_for_status().json()["sequence"]
+    citizen = people.sign_in("citizen")
+    path = f"/api/v1/cases/{number}/notices/{sequence}/sealed"
+    wait_until("the notice is sealed", lambda: citizen.get(path).status_code != httpx2.codes.CONFLICT)
+    report = checked(citizen.get(path).raise_for_status().content, platform.state.seals, tmp_path)
+    assert "Certificate is Trusted" in report
+    assert "Total document signed" in report
+
+
 def test_a_kiosk_prints_the_sealed_document_right_after_the_approval(browser, base, people: People) -> None:  # noqa: F811
     number = approved(people)
     with at_kiosk(browser, base, "citizen", "zh-Hans") as kiosk:
@@ -95,17 +115,14 @@ def test_a_process_that_is_killed_between_the_seal_and_its_record_loses_nothing(
     number = approved(people)
     citizen = people.sign_in("citizen")
     citizen.get(f"/api/v1/cases/{number}/result").raise_for_status()
+    # so that the process dies over the result, and not over the notice of its acceptance
+    update(platform, "UPDATE proof_seals SET next_at = now() + interval '3 minutes' WHERE next_at IS NOT NULL")
     try:
         with running(["gateway.official_seals"], program.environment | killed.environment):
             killed.wait()
     finally:
         platform.start("seals-cases")
-    with (
-        closing(psycopg2.connect(platform.environment["ONEHALL_CASES_DATABASE_URL"])) as cases,
-        cases.cursor() as cursor,
-    ):
-        # as after some minutes. Only what was begun gets due, or this seal would queue with the results of all tests
-        cursor.execute("UPDATE result_seals SET next_at = now() WHERE next_at IS NOT NULL AND asked_at IS NOT NULL")
-        cases.commit()
+    # as after some minutes. Only what was begun gets due, or this seal would queue with the results of all tests
+    update(platform, "UPDATE result_seals SET next_at = now() WHERE next_at IS NOT NULL AND asked_at IS NOT NULL")
     first = sealed(people, number)
     assert sealed(people, number) == first

@@ -22,6 +22,7 @@ from onehall.contracts.events import (
     CaseAccepted,
     CaseEvent,
     CaseEvidenceAnswered,
+    CaseLimitMoved,
     CaseReopened,
     CaseResultRevoked,
     CaseResumed,
@@ -72,6 +73,8 @@ def inbox(database: Database, actor: Actor, cursor: str | None = None, limit: in
         (CaseSuspended, ("hearing", "-", "2026-03-10"), "case.appointment-off", "10 March"),
         (CaseResumed, (), "case.resumed", None),
         (CaseResumed, ("2026-03-10",), "case.appointment-off", "10 March"),
+        (CaseLimitMoved, ("2026-03-23",), "case.limit-moved", None),
+        (CaseLimitMoved, ("-", "-", "extension", "2026-04-13"), "case.limit-extended", "ten working days"),
     ],
 )
 def test_appointment_message_shows_the_date(

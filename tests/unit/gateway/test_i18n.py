@@ -81,7 +81,7 @@ FINDINGS = (
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
 KEY_PREFIXES = (
     *("erasure.kind-", "erasure.reason-", "erasure.state-"),
-    *("case-notice.title.", "case-notice.opening.", "case-notice.row."),
+    *("case-notice.title.", "case-notice.opening.", "case-notice.row.", "case-notice.seal.", "case-notice.copy."),
     "opening.office-lacks-",
     *("for-whom.account.", "for-whom.choice.", "for-whom.relation.", "for-whom.title.", "item-relation."),
     "blank-unreadable.", "once-per.",
@@ -297,6 +297,7 @@ def test_every_code_has_a_translation() -> None:
         *(f"revocation.{reason}" for reason in (results.REOPENED, results.RENEWED, *results.REVOCATION_REASONS)),
         *(f"result.opening-{kind}" for kind in (results.CERTIFICATE, "approved", "refused")),
         *(f"result.see-{form}" for form in (results.CERTIFICATE, results.DECISION)),
+        *(f"case-notice.{family}.{state}" for family in ("seal", "copy") for state in ("none", "awaited", "sealed")),
         *(f"opening.office-lacks-{what}" for what in ("name", "reviewer", "both")),
         *(f"result.seal-{state}" for state in ("sealed", "awaited", "on-request", "refused")),
         *(f"{family}.{kind}" for family in ("waiting", "waiting-button") for kind in overview.KINDS),

@@ -40,6 +40,7 @@ def test_service_handles_every_event_that_it_notifies_of() -> None:
         *table.TO_STAFF,
         *table.OF_APPOINTMENTS,
         *table.OF_OUTCOMES,
+        *table.OF_EXTENSIONS,
         *table.OF_REVOCATIONS,
         *table.OF_COMPANIES,
         *table.OF_TICKETS,

@@ -34,7 +34,14 @@ from services.notify.rendering import (
 
 BASE_URL = "https://hall.example"
 NAMES = {"zh-Hans": "老年人优待证", "zh-Hant": "敬老優待證", "en": "Elderly concession card"}
-MAILED = (*kinds.OF_CASES, *kinds.OF_APPOINTMENTS, *kinds.OF_OUTCOMES, *kinds.OF_REVOCATIONS, *kinds.REMINDERS)
+MAILED = (
+    *kinds.OF_CASES,
+    *kinds.OF_APPOINTMENTS,
+    *kinds.OF_OUTCOMES,
+    *kinds.OF_EXTENSIONS,
+    *kinds.OF_REVOCATIONS,
+    *kinds.REMINDERS,
+)
 ESCALATED = "case.escalated"
 TO_OPERATORS = ("case.escalated-further", "case.escalated-unattended")
 GIVEN = (

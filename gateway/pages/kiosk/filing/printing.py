@@ -18,7 +18,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import OPEN
-from gateway.printing import notices, printer, templates
+from gateway.printing import notice_download, printer, templates
 from gateway.printing.certificates.download import SealMissing, print_out, unavailable_message_key
 from gateway.printing.forms.printer import get_document
 from gateway.printing.proofs import download as proofs
@@ -81,10 +81,17 @@ async def print_result(page: ThisPage, number: str) -> Response:
 
 @router.post("/notices/{number:code}/{sequence:id}")
 async def print_notice(page: ThisPage, number: str, sequence: int) -> Response:
-    await page.form()
+    needs_seal = (await page.form()).get("despite") != "no-seal"
     notice = await page.call(cases.get_notice, number, sequence)
-    sheets = await printer.render_page_images(notices.template_data(notice, page.translate), templates.RESULT)
-    return _printing(page, sheets, return_url=f"{page.channel.base}/cases/{number}")
+    try:
+        printout = await notice_download.print_out(
+            page.state.files.store, notice, page.translate, page.state.settings.base_url, needs_seal=needs_seal
+        )
+    except SealMissing as missing:
+        return page.render("kiosk/no_seal.html", case=None, is_unprintable=missing.is_unprintable)
+    is_in_other_language = printout.language != page.translate.language
+    return_url = f"{page.channel.base}/cases/{number}"
+    return _printing(page, printout.sheets, is_in_other_language=is_in_other_language, return_url=return_url)
 
 
 @router.post("/proofs/{proof_id:uuid}")

@@ -23,7 +23,7 @@ from services.cases.core.texts import entries, erasure, loader
 from services.cases.core.transaction import Transaction
 from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import step_files
-from services.cases.documents.notices import store as notices
+from services.cases.documents.notices import erasure as notices
 from services.cases.documents.results import store as results
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
@@ -97,7 +97,7 @@ def _list_entries(tx: Transaction, number: str) -> Iterator[Copy]:
 
 def _erase_entry(tx: Transaction, number: str, sequence: int) -> None:
     erasure.erase_entry(tx.session, number, sequence)
-    notices.erase_texts(tx.session, tx.ciphers.notices, number, sequence)
+    notices.erase_texts(tx, number, sequence)
 
 
 def _list_approval_reasons(tx: Transaction, number: str) -> Iterator[Copy]:

@@ -1,1 +1,1 @@
-"""Notices: the dated documents of an acceptance, a non-acceptance and a request for corrections."""
+"""Notices: the dated documents of an acceptance, a non-acceptance, a request for corrections and an extension."""

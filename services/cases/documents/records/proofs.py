@@ -17,7 +17,8 @@ from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.errors import ActionNotAllowed, NotFound
 from services.cases.core.draft_access import parse_id
 from services.cases.core.transaction import Transaction
-from services.cases.documents.records import access, counts, enquiry_store, proof_seals, proof_store, proof_views
+from services.cases.documents import seal_queue
+from services.cases.documents.records import access, counts, enquiry_store, proof_store, proof_views
 from services.cases.documents.records.enquiries import OpenedEnquiry, open_enquiry
 from services.cases.documents.records.proof_store import Content, Heading, StoredProof
 from services.cases.documents.records.registers import load_sources
@@ -41,7 +42,7 @@ def issue_proof(tx: Transaction, keys: ResultKeys, enquiry_id: str, shows_values
         if exceeded := rate_limits.take(tx.session, [keys.of_account(ACCOUNT_LIMIT, tx.actor.subject)], tx.now):
             raise too_many(exceeded)
         if tx.has_seals:
-            proof_seals.plan(tx.session, enquiry.stored.id, tx.now)
+            seal_queue.plan(tx.session, enquiry.stored.id, tx.now)
     proof = get_proof(tx, enquiry.stored.id)
     if is_new:
         counts.add(tx.session, {enquiry.source.register: counts.Counts(proofs=1)}, tx.now)
@@ -118,7 +119,7 @@ def revoke_by_number(session: Session, number: str, now: datetime) -> None:
     proof_id = proof_store.revoke(session, number, now)
     if proof_id is None:
         raise NotFound("proof", number)
-    proof_seals.withdraw(session, [proof_id], "revoked", now)
+    seal_queue.withdraw(session, [proof_id], "revoked", now)
 
 
 def _open_proof(tx: Transaction, proof_id: str) -> StoredProof:

@@ -11,7 +11,8 @@ from chassis.domain.working_days import day_of
 from chassis.util.pagination import page
 from onehall.contracts.record_access import can_read_record
 from services.cases.core.transaction import Transaction
-from services.cases.documents.records import enquiry_store, proof_seals, proof_store, proof_views, proofs
+from services.cases.documents import seal_queue
+from services.cases.documents.records import enquiry_store, proof_store, proof_views, proofs
 
 KEPT_AFTER_LAST_DAY: Final = timedelta(days=30)
 """Meanwhile `/verify` says that the proof has expired, so that its reader does not take it for a forgery."""
@@ -51,5 +52,5 @@ def export_proofs(tx: Transaction, cursor: str | None) -> dict[str, Any] | None:
 
 def _delete(session: Session, ids: list[str], reason: str, now: datetime) -> None:
     if ids:
-        proof_seals.withdraw(session, ids, reason, now)
+        seal_queue.withdraw(session, ids, reason, now)
         proof_store.delete(session, ids)

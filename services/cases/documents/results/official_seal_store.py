@@ -103,7 +103,7 @@ _MEASURE = text(
     "SELECT min(due_since), count(fault),"
     " (array_agg(fault ORDER BY due_since, result) FILTER (WHERE fault IS NOT NULL))[1]"
     " FROM (SELECT result, due_since, fault FROM result_seals WHERE next_at IS NOT NULL AND due_since <= :now"
-    " UNION ALL SELECT id, issued_at, fault FROM proof_seals JOIN record_proofs USING (id) WHERE next_at IS NOT NULL"
+    " UNION ALL SELECT id, due_since, fault FROM proof_seals WHERE next_at IS NOT NULL"
     ") AS unfinished"
 )
 

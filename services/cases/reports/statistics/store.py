@@ -133,19 +133,13 @@ _COUNT = text(
                 SELECT coalesce(sum(DISTINCT CASE details ->> 'limit' WHEN 'statutory' THEN 2 ELSE 1 END), 0)
                 FROM case_history late WHERE late.number = h.number AND late.event = 'case.overdue'
                 AND late.sequence > h.sequence AND late.sequence < happened.sequence
-                AND {_WAS_OFFICES_TURN.format(number="late.number", sequence="late.sequence")}
+                AND {_WAS_LATE.format(number="late.number", sequence="late.sequence")}
                 -- before the acceptance, the promised limit is that of the acceptance, also after a reopening
                 AND (late.details ->> 'limit' = 'statutory' OR NOT EXISTS (
                     SELECT FROM case_history accepted WHERE accepted.number = h.number
                     AND accepted.event IN ('case.accepted', 'case.provisionally-accepted')
                     AND accepted.sequence > late.sequence AND accepted.sequence < happened.sequence
                 ))
-                -- a limit that moved later had not passed
-                AND NOT EXISTS (
-                    SELECT FROM case_history moved WHERE moved.number = h.number AND moved.event = 'case.limit-moved'
-                    AND moved.sequence > late.sequence AND moved.sequence < happened.sequence
-                    AND moved.details ->> 'due_on' IS NOT NULL
-                )
             ) AS kept
             FROM case_history h WHERE h.number = happened.subject AND h.sequence < happened.sequence
             AND h.event IN ('case.submitted', 'case.reopened')

@@ -124,6 +124,13 @@ class Case:
     """Whether it was approved automatically at its filing. This stays true if an officer reopens it."""
     referral_reasons: str | None = None
     """Why an automatic service has left it to an officer, separated by spaces. Only staff may read them."""
+    promised_extension: int = 0
+    statutory_extension: int = 0
+    """The days that an extension has added to each limit, in the unit of the item. A reopened case keeps them."""
+
+    @property
+    def is_extended(self) -> bool:
+        return bool(self.promised_extension or self.statutory_extension)
 
     @property
     def township(self) -> str | None:

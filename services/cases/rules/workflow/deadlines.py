@@ -45,6 +45,9 @@ DUE_SOON, OVERDUE = 1, 2
 Each level of escalation after `OVERDUE` adds one.
 """
 
+EXTENSION_DAYS: Final = 10
+"""Working days, also for an item that counts calendar days."""
+
 
 @dataclass(frozen=True, slots=True)
 class Escalation:
@@ -92,9 +95,49 @@ def started(case: Case, step: Step, procedure: Procedure, calendar: Calendar, at
         promised: int | None = min(ACCEPTANCE_DAYS if step.days is None else step.days, ACCEPTANCE_DAYS)
         statutory: int | None = ACCEPTANCE_DAYS
     else:
-        promised, statutory = procedure.promised_days, procedure.statutory_days
+        promised, statutory = _days_to_decide(case, procedure)
     fresh = {"promised_left": promised, "statutory_left": statutory, "due_stage": 0, "is_beyond_statute": False}
     return fresh | _dated(day_of(at), promised, statutory, _unit(case.status, procedure), calendar)
+
+
+def _days_to_decide(case: Case, procedure: Procedure) -> tuple[int | None, int | None]:
+    """Return the whole promised and the whole statutory limit."""
+    promised, statutory = procedure.promised_days, procedure.statutory_days
+    if promised is not None:
+        promised += case.promised_extension
+    if statutory is not None:
+        statutory += case.statutory_extension
+    return promised, statutory
+
+
+def is_in_time(case: Case, at: datetime) -> bool:
+    """Return whether the statutory limit has not passed, or the promised one if the item has no other."""
+    last = case.statutory_due_on or case.due_on
+    return last is not None and day_of(at) <= last
+
+
+def extended(case: Case, procedure: Procedure, calendar: Calendar, at: datetime) -> dict[str, Any]:
+    """Return the clock fields of a running case whose limits are extended. A limit that has passed does not move.
+
+    The days are added to those that are left, from which pauses, transfers and new calendars count.
+    """
+    start, today, unit = case.clock_from, day_of(at), procedure.unit
+    assert start is not None  # noqa: S101
+    fields: dict[str, Any] = {}
+    is_tentative = case.is_due_tentative
+    limits = (("promised", "due_on", case.due_on), ("statutory", "statutory_due_on", case.statutory_due_on))
+    for limit, field_name, last in limits:
+        if last is None or last < today:
+            continue
+        later = add_days(calendar, last, EXTENSION_DAYS)
+        fields[field_name] = later
+        fields[f"{limit}_left"] = count_days(calendar, start, later, unit)
+        fields[f"{limit}_extension"] = count_days(calendar, last, later, unit)
+        is_tentative = is_tentative or (unit == WORKING and not calendar.knows(later.year))
+    if "due_on" in fields and case.due_stage == DUE_SOON:
+        # it will be reported again before its new last day
+        fields["due_stage"] = 0
+    return fields | {"is_due_tentative": is_tentative}
 
 
 def stopped(case: Case, procedure: Procedure, calendar: Calendar, at: datetime) -> dict[str, Any]:
@@ -170,7 +213,7 @@ def followed(
     if is_taken_up or is_restarted:
         fields = started(after, procedure.acceptance, procedure, calendar, at)
         if deemed_on is not None:
-            fields |= _subtract_used_days(deemed_on, day_of(at), procedure, calendar)
+            fields |= _subtract_used_days(after, deemed_on, day_of(at), procedure, calendar)
         return fields if runs else fields | {"clock_from": None}
     if before.clock_from is not None and not runs:
         return stopped(before, procedure, calendar, at)
@@ -179,20 +222,23 @@ def followed(
     return {}
 
 
-def _subtract_used_days(deemed_on: date, today: date, procedure: Procedure, calendar: Calendar) -> dict[str, Any]:
+def _subtract_used_days(
+    case: Case, deemed_on: date, today: date, procedure: Procedure, calendar: Calendar
+) -> dict[str, Any]:
     """Return the clock fields of a case that counts as accepted since `deemed_on`. The statutory limit may be over
     already. The promised one keeps a day, because escalations follow it."""
     unit = procedure.unit
     used = count_days(calendar, deemed_on, today, unit)
+    promised_days, statutory_days = _days_to_decide(case, procedure)
     promised = None
-    if procedure.promised_days is not None:
-        promised = max(procedure.promised_days - used, 1)
+    if promised_days is not None:
+        promised = max(promised_days - used, 1)
     statutory = None
-    if procedure.statutory_days is not None:
-        statutory = procedure.statutory_days - used
+    if statutory_days is not None:
+        statutory = statutory_days - used
     fields = _dated(today, promised, statutory, unit, calendar)
     # counted from today, a limit that is used up would gain a working day
-    last_day = _end(deemed_on, procedure.statutory_days, unit, calendar)
+    last_day = _end(deemed_on, statutory_days, unit, calendar)
     fields["statutory_due_on"] = last_day
     # the missed acceptance was reported as the breach, and no timer may be due in the past
     fields["is_beyond_statute"] = last_day is not None and last_day < today

@@ -60,6 +60,7 @@ COUNTER: Final = "hall"
 
 RETURN: Final = "return_to_step"
 TAKE_BACK: Final = "take_back"
+EXTEND_LIMIT: Final = "extend_limit"
 ANNOUNCE: Final = "announce_collection"
 
 BEFORE_CORRECTION: Final = "the status before the correction request"
@@ -85,6 +86,7 @@ TRANSITIONS: Final[dict[tuple[str, str], str]] = {
     (ACCEPTED, RETURN): SAME,
     (ACCEPTED, "delegate"): SAME,
     (ACCEPTED, "hand_back"): SAME,
+    (ACCEPTED, EXTEND_LIMIT): SAME,
     (ACCEPTED, "approve"): CLOSED,
     (ACCEPTED, "refuse"): CLOSED,
     (PROVISIONALLY_ACCEPTED, "supply"): ACCEPTED,

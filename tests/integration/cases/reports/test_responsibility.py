@@ -381,8 +381,9 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         allow_encrypted_forms(session)
         city = City(session)
         city.run("ALTER TABLE cases ADD for_whom bytea, ADD begun_from text")
+        city.run("CREATE TABLE proof_seals (id uuid, sha256 text)")
         city.run("CREATE TABLE result_entries (number text, content bytea)")
-        city.run("CREATE TABLE case_notices (id uuid, number text, sequence integer, content bytea)")
+        city.run("CREATE TABLE case_notices (id uuid, number text, sequence integer, content bytea, code_hash bytea)")
         city.run("CREATE TABLE erasures (number text, status text)")
         city.run("ALTER TABLE results ADD shape text NOT NULL DEFAULT ''")
         reopened, inherited = (city.file(february) for _ in range(2))
@@ -420,6 +421,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
             city.run("UPDATE outbox SET created_at = :at WHERE subject = :subject", at=at, subject=f"city-{edition}")
         city.run("ALTER TABLE case_history DROP responsible; DROP TABLE counting_position")
         city.run("ALTER TABLE cases DROP for_whom, DROP begun_from; DROP TABLE result_entries, case_notices, erasures")
+        city.run("DROP TABLE proof_seals")
     migrate("cases")
     with old_database.transaction() as session:
         city.session = session

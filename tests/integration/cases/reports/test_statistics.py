@@ -192,8 +192,15 @@ def test_a_punctual_decision_is_not_late_because_the_acceptance_was(office):
         ([("case.overdue", None), ("case.limit-moved", "2026-03-09")], 1),
         ([("case.overdue", None), ("case.limit-moved", None)], 0),
         ([("case.provisionally-accepted", None), ("case.supplied", None), ("case.overdue", None)], 0),
+        ([("case.overdue", None), ("case.supplied", None), ("case.limit-moved", "2026-03-09")], 0),
     ],
-    ids=["a photo was awaited", "the limit moved later", "only the applicant's day moved", "really late"],
+    ids=[
+        "a photo was awaited",
+        "the limit moved later",
+        "only the applicant's day moved",
+        "really late",
+        "a later limit moved",
+    ],
 )
 def test_a_deadline_wrongly_reported_as_missed_counts_as_met(office, entries, within_promised):
     number = office.file()

@@ -128,6 +128,7 @@ def test_action_sets_the_status_and_emits_its_events(status, actor, action, afte
 
 def test_every_other_action_is_not_allowed():
     may = {"correct": CITIZEN, "withdraw": CITIZEN, "supply": CITIZEN}
+    may["extend_limit"] = replace(OFFICER, roles=("officer", "supervisor"))
     for status in STATUSES:
         for action in ACTIONS:
             if (status, action) not in TRANSITIONS and action != "lapse":

@@ -2,9 +2,11 @@
 
 from typing import Final
 
-from services.cases.rules.workflow.action_rules import acceptance, assignment, decision, ending, handover
+from services.cases.rules.workflow.action_rules import acceptance, assignment, decision, ending, extension, handover
 from services.cases.rules.workflow.base_action import Action
 
 ACTIONS: Final[dict[str, Action]] = {
-    action.name: action for module in (acceptance, decision, assignment, handover, ending) for action in module.RULES
+    action.name: action
+    for module in (acceptance, decision, extension, assignment, handover, ending)
+    for action in module.RULES
 }

@@ -103,8 +103,9 @@ class SealDriver(ResultDriver):
 
     def approve(self, item="residence-permit", **answers):
         number = self.file(item, **answers)
-        for actor, action in ((CLERK, "accept"), (OFFICER, "approve")):
-            self.within(case_actions.act_on_case, number, action, actor=actor, note="because")
+        # accepted before the city had a seal service, so that the only seal is the result's
+        self.act(number, "accept", CLERK)
+        self.within(case_actions.act_on_case, number, "approve", actor=OFFICER, note="because")
         return number
 
     async def handle_call(self, call):
@@ -146,6 +147,7 @@ def city(cases_database, service, tmp_path):
     with cases_database.transaction() as session:
         session.execute(text("DELETE FROM result_seals"))
         session.execute(text("DELETE FROM abandoned_seals"))
+        session.execute(text("DELETE FROM proof_seals"))
     return SealDriver(cases_database, service, tmp_path / "files")
 
 

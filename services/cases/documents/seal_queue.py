@@ -1,7 +1,7 @@
-"""The official seals of proofs, for the RPCs of `documents.seal_tasks`. A seal and its file have the proof's id.
+"""The queue of official seals for proofs and notices. A seal and its file have the id of their document.
 
-A proof never changes, so it is sealed once. When it is revoked or deleted, its seal moves to `abandoned_seals`, from
-where the sealer withdraws it and deletes the file.
+Such a document never changes, so it is sealed once. When it is revoked or deleted, its seal moves to `abandoned_seals`,
+from where the sealer withdraws it and deletes the file. The table `proof_seals` is older than the seals of notices.
 """
 
 from __future__ import annotations
@@ -13,18 +13,17 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from chassis.domain.working_days import day_of
-from services.cases.core.transaction import Transaction
-from services.cases.documents.records import proof_store
-from services.cases.documents.records.proof_views import decrypt_content, describe_printed
 from services.cases.documents.results.abandoned_seals import REPEATED_FOR
 from services.cases.documents.results.official_seal_store import MAX_BACKOFF, MIN_BACKOFF
 
-_PLAN = text("INSERT INTO proof_seals (id, next_at) VALUES (:id, :now)")
+_PLAN = text("INSERT INTO proof_seals (id, next_at, due_since) VALUES (:id, :now, :now)")
+# People wait for a proof, so it passes the notices of a bulk acceptance.
 _TAKE = text(
     """
     WITH due AS MATERIALIZED (
-        SELECT id FROM proof_seals WHERE next_at <= :now ORDER BY next_at, id LIMIT :limit FOR UPDATE SKIP LOCKED
+        SELECT id FROM proof_seals WHERE next_at <= :now
+        ORDER BY NOT EXISTS (SELECT FROM record_proofs WHERE record_proofs.id = proof_seals.id), next_at, id
+        LIMIT :limit FOR UPDATE SKIP LOCKED
     )
     UPDATE proof_seals SET next_at = :until, asked_at = :now FROM due WHERE proof_seals.id = due.id
     RETURNING CAST(due.id AS text) AS id, identifier
@@ -56,30 +55,19 @@ _WITHDRAW = text(
 )
 
 
-def plan(session: Session, proof_id: str, now: datetime) -> None:
-    session.execute(_PLAN, {"id": proof_id, "now": now})
+def plan(session: Session, document_id: str, now: datetime) -> None:
+    session.execute(_PLAN, {"id": document_id, "now": now})
 
 
-def take_due(tx: Transaction, until: datetime, limit: int) -> list[dict[str, Any]]:
-    """Lease the seals that are due, and return them as the sealer's tasks."""
+def take_due(session: Session, now: datetime, until: datetime, limit: int) -> dict[str, str | None]:
+    """Lease the seals that are due. Map the id of each to the identifier that the seal service has given it."""
     if limit <= 0:
-        return []
-    rows = tx.session.execute(_TAKE, {"now": tx.now, "until": until, "limit": limit})
-    identifiers = {row.id: row.identifier for row in rows}
-    if not identifiers:
-        return []
-    tasks = []
-    for proof in proof_store.load(tx.session, list(identifiers)):
-        if proof.status_on(day_of(tx.now)) != "valid":
-            withdraw(tx.session, [proof.id], "expired", tx.now)
-        elif content := decrypt_content(tx, proof):
-            printed = describe_printed(tx, proof, content)
-            tasks.append({"id": proof.id, "identifier": identifiers[proof.id], "proof": printed})
-    return tasks
+        return {}
+    return {row.id: row.identifier for row in session.execute(_TAKE, {"now": now, "until": until, "limit": limit})}
 
 
 def save_document(session: Session, seal_id: str, identifier: str | None, document: Mapping[str, Any]) -> str | None:
-    """Return the digest of the first document that was saved, or None if no proof has this seal."""
+    """Return the digest of the first document that was saved, or None if the queue has no such seal."""
     return session.execute(_SAVE, {"id": seal_id, "identifier": identifier, **document}).scalar()
 
 
