@@ -309,8 +309,13 @@ def an_answer_reaches_only_whom_it_concerns(journey: Journey) -> None:
         page = WEB.browser(journey, agent).get(path)
         journey.record("access.answer", (journey.granted_line in page.text) == is_entitled, page)
     person = journey.filer.person
-    # A closed account has no ID number, so the card no longer leads to its cases. People are warned of that.
-    if not journey.company and journey.filer.principal is person and person.is_verified and not person.is_closed:
+    if journey.company or journey.filer.principal is not person:
+        return
+    if person.is_closed:
+        # A closed account has no ID number, so the clerk opens the case by its number.
+        page = journey.city.counter.open(path)
+        journey.record("next-step.closed-answer", journey.granted_line in page.text, page)
+    elif person.is_verified:
         page = COUNTER.browser(journey, journey.filer).get(COUNTER.base + path)
         journey.record("next-step.answer", journey.granted_line in page.text, page)
 

@@ -64,7 +64,7 @@ def note_reading(tx: Transaction, case: Case, result: Result, content: Content) 
 
 def _find_clerks_refusal(tx: Transaction, case: Case) -> AnswerRefusal | None:
     """Outside a visit, a clerk reads an answer only to hand it out to somebody who has closed their account."""
-    if tx.actor.counter is None or states.CLERK not in roles.roles_of(tx.actor, case):
+    if states.CLERK not in roles.roles_of(tx.actor, case):
         return "no-visit"
     filer = filers.load(tx, case.joint or case.number)
     if filer is None or filer.get("closed_account") != case.applicant:
