@@ -2,6 +2,7 @@
 
 import itertools
 import secrets
+import uuid
 from datetime import date, timedelta
 
 from onehall.contracts.credit_codes import credit_code
@@ -22,3 +23,8 @@ def new_credit_code() -> str:
     """Return an invented credit code. Two licences cannot have the same one."""
     body = f"92511602MA{secrets.randbelow(10**7):07}"
     return next(code for check in "0123456789ABCDEFGHJKLMNPQRTUWXY" if (code := credit_code(body + check)))
+
+
+def new_invoice_number() -> str:
+    """The invoice in a refund's example can be approved only once in a database."""
+    return str(uuid.uuid4().int % 10**12 + 10**12)

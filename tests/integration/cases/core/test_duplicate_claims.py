@@ -95,7 +95,10 @@ def test_a_duplicate_invoice_is_flagged_whoever_files_it(city, invoice):
     assert (one["may_open"], one["status"]) == (True, "submitted")
     api_client = Actor("dept", "dept", department="market-regulation", scopes=("cases",))
     assert city.duplicates(third, api_client) == [second, first]
-    city.decide(third, "approve", OFFICER)
+    city.act(third, "accept", OFFICER)
+    warnings = list_warnings(city, third, None)
+    assert f"repeat:{first}" in warnings
+    assert list_warnings(city, third, warnings) == []
 
 
 def list_warnings(city, number, confirmed):

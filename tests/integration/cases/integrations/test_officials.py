@@ -35,6 +35,7 @@ from services.cases.rules.workflow import roles
 from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
+from tests.support.factories.id_numbers import new_invoice_number
 
 LATER = NOW + timedelta(minutes=11)
 """After this time an official can no longer undo an approval alone."""
@@ -56,9 +57,9 @@ class OfficialDriver(Driver):
         self.system = Actor(name, name, department=CIVIL_AFFAIRS, scopes=(WORK_SCOPE,), client_name="民政业务系统")
         self.officer = Actor(str(uuid.uuid4()), "web", roles=("officer",), department=CIVIL_AFFAIRS)
 
-    def give(self, item="elderly-card"):
+    def give(self, item="elderly-card", **answers):
         """File a case, and assign it to the system."""
-        number = self.file(item)
+        number = self.file(item, **answers)
         self.do(assignable_officers.remember, actor=self.system)
         details = {"to": self.system.subject}
         super().act(number, "assign", details=details, versions="*")
@@ -418,7 +419,7 @@ def result_of(office, number):
 
 
 def test_the_result_has_the_systems_own_number_and_last_day(insurer):
-    number = insurer.give(REIMBURSEMENT)
+    number = insurer.give(REIMBURSEMENT, invoice_number=new_invoice_number())
     granted = {"amount": "6123.40", "notice_number": "BX-2026-7", "valid_until": "2027-03-01"}
     insurer.act(number, "accept_and_approve", details={"granted": granted})
     result = result_of(insurer, number)
@@ -426,7 +427,7 @@ def test_the_result_has_the_systems_own_number_and_last_day(insurer):
 
 
 def test_nothing_that_the_result_states_is_left_out(insurer):
-    number = insurer.give(REIMBURSEMENT)
+    number = insurer.give(REIMBURSEMENT, invoice_number=new_invoice_number())
     with pytest.raises(InvalidInput) as refused:
         insurer.act(number, "accept_and_approve")
     assert [error["pointer"] for error in refused.value.faults] == ["/granted/amount"]

@@ -18,6 +18,7 @@ from services.cases.lists.my_cases import queries
 from tests.support.cases.driver import CLERK, NOW, OFFICER, Driver
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
+from tests.support.factories.id_numbers import new_invoice_number
 
 COLUMNS = "number, item, item_version, department, region, kind, applicant, channel, submitted_at, updated_at, status"
 FILL = f"""
@@ -47,8 +48,8 @@ class Person(Driver):
         with self.database.transaction() as session:
             return session.execute(text("SELECT item FROM cases WHERE number = :n"), {"n": number}).scalar_one()
 
-    def grant(self, item="residence-permit", at=NOW):
-        number = self.file(item, at=at)
+    def grant(self, item="residence-permit", at=NOW, **answers):
+        number = self.file(item, at=at, **answers)
         for action in ("accept", "approve"):
             self.act(number, action, at)
         return number
@@ -145,7 +146,10 @@ def test_my_cases_are_in_three_parts_and_a_done_one_has_its_certificate(person):
 def test_ready_results_come_in_pages_and_payments_take_no_room(person, monkeypatch):
     monkeypatch.setattr(queries, "MAX_AT_FIRST", 1)
     monkeypatch.setattr(queries, "MAX_WAITING", 2)
-    *ready, paid = (person.grant("medical-reimbursement", NOW + timedelta(minutes=count)) for count in range(4))
+    *ready, paid = (
+        person.grant("medical-reimbursement", NOW + timedelta(minutes=count), invoice_number=new_invoice_number())
+        for count in range(4)
+    )
     person.run("UPDATE cases SET collection = 'ready' WHERE applicant = :applicant")
     person.run("UPDATE cases SET collection = 'payment' WHERE number = :number", number=paid)
     pages = [person.call("list_by_state", ready_page=page) for page in range(3)]

@@ -45,7 +45,7 @@ from tests.support.cases.subsidy_item import subsidy_item, subsidy_source
 from tests.support.cases.transactions import SHIPPED, opened, transaction
 from tests.support.diagnostics import find_in
 from tests.support.factories.encryption_keys import CIPHERS, KEY
-from tests.support.factories.id_numbers import new_credit_code
+from tests.support.factories.id_numbers import new_credit_code, new_invoice_number
 
 OFFICER = Actor("eve", "web", roles=("officer",), department="market-regulation")
 REFUND, LICENCE = "medical-reimbursement", "sole-trader"
@@ -62,6 +62,8 @@ class GrantDriver(Driver):
         self.catalogue = catalogue
 
     def accepted(self, item=REFUND, **answers):
+        if item == REFUND:
+            answers.setdefault("invoice_number", new_invoice_number())
         number = self.file(item, **answers)
         self.act(number, "accept", CLERK)
         return number
@@ -513,7 +515,7 @@ def found_by(office, search, actor=OFFICER):
 
 
 def test_staff_find_a_case_by_every_number_of_its_result(office):
-    invoice, code = str(uuid.uuid4().int % 10**12 + 10**12), new_credit_code()
+    invoice, code = new_invoice_number(), new_credit_code()
     refund, licence = office.accepted(invoice_number=invoice), office.approved(LICENCE, credit_code=code)
     office.act(refund, "approve", granted={"amount": "6123.40"})
     result = office.read(refund)
