@@ -33,6 +33,8 @@ MAX_NAME, MAX_PASSWORD = 300, 1_000
 _UPSTREAM_OUTCOMES = ("away", "code-refused", "not-a-member", "other-number", "locked", "needs-password", "not-fresh")
 
 AUTHORIZATION = "/oauth/authorize?"
+_DEVICE_PAGES = ("/device", "/app/device")
+"""Where people confirm the code of a kiosk."""
 
 Next = Annotated[str | None, Query(max_length=len(AUTHORIZATION) + MAX_URL_LENGTH)]
 
@@ -225,6 +227,9 @@ async def client_request(page: Page, target: str, session: str | None = None) ->
 
 
 async def _check_authorization(page: Page, target: str, session: str | None) -> dict[str, Any]:
+    if target.partition("?")[0] in _DEVICE_PAGES:
+        # without a session, the response is the sign-in page with the buttons of the external logins
+        return await page.rpc.call(identity.answer_device, None, None, None)
     if not target.startswith(AUTHORIZATION):
         return {"page": "login"}
     url = page.state.settings.base_url + target

@@ -16,6 +16,7 @@ from services.identity.authentication.device_flow.domain import (
 )
 from services.identity.authentication.sessions import store as sessions
 from services.identity.authentication.sessions.domain import BrowserSession
+from services.identity.authentication.upstreams import login_buttons
 from services.identity.core.encryption import hash_secret
 from services.identity.oauth.server import Provider
 
@@ -36,7 +37,7 @@ def answer_device(provider: Provider, session_secret: str | None, user_code: str
     this = (provider.session, hash_secret(session_secret or ""), provider.now)
     signed_in = sessions.use_browser_session(*this, lock=decision in _DECISIONS)
     if signed_in is None:
-        return {"page": "login"}
+        return {"page": "login"} | login_buttons.offered(provider.session, needs_fresh=False)
     if not user_code:
         return {"page": "enter", "fault": None}
     subject = signed_in.account.subject

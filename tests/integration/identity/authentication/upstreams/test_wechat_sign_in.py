@@ -145,6 +145,10 @@ def test_level_3_asks_for_the_usual_sign_in_and_not_for_a_counter(driver, person
     assert driver.authorize("web", claims=LEVEL_3)["page"] == "step_up"
 
 
+def test_the_code_of_a_kiosk_offers_the_button(driver, wechat):
+    assert driver.answer_device(None)["upstreams"] == driver.authorize("web")["upstreams"]
+
+
 def test_the_button_is_offered_only_where_it_can_succeed(driver, wechat):
     assert driver.authorize("web")["upstreams"] == [{"name": "wechat", "label": LOGIN.label, "only_in_wechat": True}]
     for demand in ({"prompt": "login"}, {"max_age": "600"}, {"claims": LEVEL_3}):

@@ -41,6 +41,13 @@ def test_the_button_is_shown_only_inside_wechat_and_nobody_is_sent_there_unasked
     assert 'name="password"' in page.text
 
 
+def test_who_scans_the_code_of_a_kiosk_gets_the_button_too():
+    gateway, _ = opened(FakeRpc({"identity.answer_device": {"page": "login", "upstreams": [BUTTON]}}))
+    location = gateway.get("/device?user_code=BCDF-GHJK").headers["location"]
+    page = gateway.get(location, headers=EN | {"User-Agent": IN_WECHAT})
+    assert "/login/with/wechat?next=%2Fdevice%3Fuser_code%3DBCDF-GHJK" in page.text
+
+
 def test_registering_leads_to_the_page_that_connects_the_login():
     gateway, _ = opened(FakeRpc({"identity.get_arrival": ARRIVED | {"why": "nameless"}}))
     assert 'href="/register?next=%2Faccount%2Fsecurity%2Fupstream"' in gateway.get("/login/arrived").text
