@@ -41,7 +41,8 @@ class _Survey:
 def report(connect: queries.Connect) -> None:
     """A store that is not back yet does not fail the restore."""
     try:
-        count = len(_survey(FileStore.of(FileSettings()), connect).orphans)
+        store = FileStore.of(FileSettings())  # type: ignore[call-arg]
+        count = len(_survey(store, connect).orphans)
     except (*STORE_ERRORS, ValidationError) as error:
         message = translate("Stored files that no database names were not counted: check ONEHALL_FILES_URL ({error}).")
         click.echo(message.format(error=type(error).__name__))
