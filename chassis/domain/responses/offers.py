@@ -12,7 +12,9 @@ MAX_UNREAD_SECTIONS: Final = 300
 UNREAD_PAGE_SIZE: Final = 500
 """The most values on one page."""
 
-UnreadKind = Literal["cells", "comments", "other-comments", "colours", "conditional-formats"]
+UnreadKind = Literal[
+    "cells", "comments", "other-comments", "colours", "conditional-formats", "text-boxes", "pictures", "unreadable"
+]
 
 
 class RowColour(TypedDict):

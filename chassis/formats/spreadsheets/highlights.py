@@ -1,4 +1,4 @@
-"""The comments and colours of a sheet, in the same form for all formats. A colour is RGB, such as `FF0000`."""
+"""The comments, drawings and colours of a sheet, alike for all formats. A colour is RGB, such as `FF0000`."""
 
 from __future__ import annotations
 
@@ -23,6 +23,14 @@ class Comment(NamedTuple):
     text: str
 
 
+class Drawing(NamedTuple):
+    """What floats above the cells: a text box, or without `text` a picture, a line or a chart."""
+
+    line: int | None
+    """Where its top edge is. None if it is anchored to the page."""
+    text: str = ""
+
+
 class CellColours(NamedTuple):
     """Both are empty for black on white. A cell has several text colours if parts of its text have their own."""
 
@@ -39,6 +47,9 @@ class Highlights:
     lines_by_colours: dict[tuple[CellColours, ...], list[int]] = field(default_factory=dict)
     has_conditional_formats: bool = False
     """Their conditions are formulas, which we do not compute."""
+    drawings: list[Drawing] = field(default_factory=list)
+    is_unreadable: bool = False
+    """The sheet may have any of these."""
 
     def add_row(self, line: int, cells: Iterable[CellColours]) -> None:
         self.lines_by_colours.setdefault(tuple(cells), []).append(line)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from chassis.formats.spreadsheets.highlights import CellColours, Comment, Highlights
+from chassis.formats.spreadsheets.highlights import CellColours, Comment, Drawing, Highlights
 from chassis.formats.spreadsheets.marks import Cell, Mark, mark
 from chassis.formats.spreadsheets.table_reader import Row, Table
 
@@ -21,6 +21,8 @@ def dump_table(table: Table, rows: Iterable[Row]) -> dict[str, Any]:
         "comments": table.highlights.comments,
         "colours": list(table.highlights.lines_by_colours.items()),
         "has_conditional_formats": table.highlights.has_conditional_formats,
+        "drawings": table.highlights.drawings,
+        "has_unreadable_highlights": table.highlights.is_unreadable,
     }
 
 
@@ -32,9 +34,11 @@ def load_table(dumped: dict[str, Any]) -> Table:
 
 
 def _load_highlights(dumped: dict[str, Any]) -> Highlights:
-    """The uploads of guides that release 0.8 has stored lack these keys."""
+    """The uploads of guides that releases 0.8 and 0.9 have stored lack some of these keys."""
     highlights = Highlights([Comment(*comment) for comment in dumped.get("comments", ())])
     highlights.has_conditional_formats = dumped.get("has_conditional_formats", False)
+    highlights.drawings = [Drawing(*drawing) for drawing in dumped.get("drawings", ())]
+    highlights.is_unreadable = dumped.get("has_unreadable_highlights", False)
     for cells, lines in dumped.get("colours", ()):
         colours = tuple(CellColours(tuple(fill), tuple(text)) for fill, text in cells)
         highlights.lines_by_colours[colours] = lines

@@ -109,16 +109,17 @@ def _read_style(book: xlrd.Book, style: xlrd.formatting.XF) -> _Style:
 
 def list_conditional_formats(book: xlrd.Book) -> list[bytes]:
     """Return the records of all sheets, which xlrd skips."""
+    return [content for record, content in iter_records(book) if record == _CONDITIONAL_FORMAT]
+
+
+def iter_records(book: xlrd.Book, offset: int = 0) -> Iterator[tuple[int, bytes]]:
+    """Yield the type and the content of each record, from this offset in the workbook's stream."""
     stream = book.mem[book.base : book.base + book.stream_len]
-    records = []
-    offset = 0
     while offset + _RECORD.size <= len(stream):
         record, length = _RECORD.unpack_from(stream, offset)
         offset += _RECORD.size
-        if record == _CONDITIONAL_FORMAT:
-            records.append(stream[offset : offset + length])
+        yield record, stream[offset : offset + length]
         offset += length
-    return records
 
 
 def _may_strike(record: bytes) -> bool:

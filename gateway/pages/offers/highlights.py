@@ -1,4 +1,4 @@
-"""Lists the comments and colours of a sheet like its other unread cells, because offices stop payments with them."""
+"""Lists a sheet's comments, drawings and colours like its unread cells, because offices stop payments with them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 
 from chassis.domain.responses.offers import RowColour
 from chassis.formats.spreadsheets.column_choice import name_column
-from chassis.formats.spreadsheets.highlights import CellColours
+from chassis.formats.spreadsheets.highlights import CellColours, Drawing
 from chassis.formats.spreadsheets.marks import Mark, get_marks, get_merged_from
 from chassis.formats.spreadsheets.sheet_reader import SheetReader, SheetRow
 from gateway.pages.offers.unread_cells import UnreadColumn, Value, show_cell
@@ -32,6 +32,22 @@ def list_highlights(sheet: SheetReader, rows: Sequence[SheetRow]) -> Iterator[Un
     yield _list_colours(sheet, rows)
     if sheet.table.highlights.has_conditional_formats:
         yield UnreadColumn("", "", [Value("", None, [])], "conditional-formats")
+    yield from _list_drawings(sheet.table.highlights.drawings)
+    if sheet.table.highlights.is_unreadable:
+        yield UnreadColumn("", "", [Value("", None, [])], "unreadable")
+
+
+def _list_drawings(drawings: Iterable[Drawing]) -> Iterator[UnreadColumn]:
+    """A text box has no tick that leaves out a row, because the row at its top edge need not be the one it means."""
+    lines: dict[str, set[int]] = {}
+    for drawing in drawings:
+        own = lines.setdefault(show_cell(drawing.text), set())
+        if drawing.line:
+            own.add(drawing.line)
+    if "" in lines:
+        yield UnreadColumn("", "", [Value("", None, sorted(lines.pop("")))], "pictures")
+    values = [Value(text, None, sorted(numbers)) for text, numbers in lines.items()]
+    yield UnreadColumn("", "", sorted(values, key=lambda value: not value.is_urgent), "text-boxes")
 
 
 def _list_comments(sheet: SheetReader, rows: Sequence[SheetRow]) -> Iterator[UnreadColumn]:

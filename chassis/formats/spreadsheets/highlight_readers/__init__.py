@@ -1,1 +1,1 @@
-"""Comments and colours of cells. Only lists of payments show them, so a second pass over the workbook reads them."""
+"""Comments, drawings and colours. Only lists of payments show them, so a second pass over the workbook reads them."""

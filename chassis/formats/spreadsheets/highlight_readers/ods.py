@@ -1,17 +1,18 @@
-"""Reads the comments and colours of `.ods`."""
+"""Reads the comments, drawings and colours of `.ods`."""
 
 from __future__ import annotations
 
 import re
 import zipfile
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Final
 from xml.etree.ElementTree import Element
 
-from chassis.formats.spreadsheets.highlights import PLAIN, Area, CellColours, Comment, Highlights, make_colours
+from chassis.formats.spreadsheets.highlights import PLAIN, Area, CellColours, Comment, Drawing, Highlights, make_colours
 from chassis.formats.spreadsheets.ods_reader import NAMED_STYLES, OFFICE, STYLE, TABLE, TEXT, parse_part, read_count
 
 _FO: Final = "{urn:oasis:names:tc:opendocument:xmlns:xsl-fo-compatible:1.0}"
+_DRAW: Final = "{urn:oasis:names:tc:opendocument:xmlns:drawing:1.0}"
 _RGB: Final = re.compile("#([0-9A-F]{6})")
 
 
@@ -50,6 +51,18 @@ def _add_style(style: Element, styles: dict[str, CellColours]) -> None:
     styles[style.get(f"{STYLE}name", "")] = make_colours(fill, text)
 
 
+def _list_drawings(parent: Element, line: int | None) -> Iterator[Drawing]:
+    for shape in parent:
+        if shape.tag in (f"{_DRAW}g", f"{_DRAW}a"):
+            yield from _list_drawings(shape, line)
+        elif shape.tag.startswith(_DRAW):
+            paragraphs = [part for part in shape.iter() if part.tag in (f"{TEXT}p", f"{TEXT}h")]
+            text = "\n".join("".join(paragraph.itertext()) for paragraph in paragraphs).strip()
+            yield Drawing(line, text)
+            if text and shape.find(f"{_DRAW}image") is not None:
+                yield Drawing(line)
+
+
 class _Sheet:
     def __init__(self, styles: Mapping[str, CellColours], area: Area) -> None:
         self.highlights = Highlights()
@@ -66,6 +79,8 @@ class _Sheet:
         elif element.tag == f"{TABLE}table-row":
             self._read_row(element)
             element.clear()
+        elif element.tag == f"{TABLE}shapes":
+            self.highlights.drawings += _list_drawings(element, None)
         elif element.tag.endswith("}conditional-format"):
             self.highlights.has_conditional_formats = True
 
@@ -80,6 +95,7 @@ class _Sheet:
                 paragraphs = ["".join(paragraph.itertext()) for paragraph in comment.iter(f"{TEXT}p")]
                 self.highlights.comments.append(Comment(self._line, first, "\n".join(paragraphs)))
                 cell.remove(comment)
+            self.highlights.drawings += _list_drawings(cell, self._line)
             style = cell.get(f"{TABLE}style-name") or row.get(f"{TABLE}default-cell-style-name")
             for column in self._list_columns(cell, first):
                 cells[column] = self._read_cell(cell, style or self._column_styles.get(column, ""))

@@ -1,4 +1,4 @@
-"""Adds their comments and colours to the tables of a workbook."""
+"""Adds their comments, drawings and colours to the tables of a workbook."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def add_highlights(content: bytes, tables: Sequence[Table]) -> list[Table]:
         if table.name in found:
             copies[index] = replace(table, highlights=found[table.name])
         elif table.name in areas:
-            copies[index] = replace(table, knows_marks=False)
+            copies[index] = replace(table, knows_marks=False, highlights=Highlights(is_unreadable=True))
     return copies
 
 

@@ -1,4 +1,4 @@
-"""Reads the comments and colours of `.xls` and `.et`."""
+"""Reads the comments, drawings and colours of `.xls` and `.et`."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from typing import Final
 
 import xlrd
 
+from chassis.formats.spreadsheets.highlight_readers.xls_drawings import read_drawings
 from chassis.formats.spreadsheets.highlights import (
     Area,
     CellColours,
@@ -33,6 +34,7 @@ def read_highlights(content: bytes, areas: Mapping[str, Area]) -> dict[str, High
 
 class _Reader:
     def __init__(self, book: xlrd.Book) -> None:
+        self._book = book
         self._palette = book.colour_map
         self._fonts = [format_rgb(self._palette.get(font.colour_index)) for font in book.font_list]
         self._styles = [self._read_style(style) for style in book.xf_list]
@@ -48,6 +50,7 @@ class _Reader:
 
     def read_sheet(self, sheet: xlrd.sheet.Sheet, area: Area) -> Highlights:
         found = Highlights(has_conditional_formats=self._has_conditional_formats)
+        found.drawings = read_drawings(self._book, sheet)
         for (row, column), note in sheet.cell_note_map.items():
             found.comments.append(Comment(row + 1, column, note.text))
         for line in sorted(area.lines):

@@ -1,4 +1,4 @@
-"""Reads the comments and colours of `.xlsx` (ISO/IEC 29500-1, 18.7 and 18.8)."""
+"""Reads the comments, drawings and colours of `.xlsx` (ISO/IEC 29500-1, 18.7 and 18.8)."""
 
 from __future__ import annotations
 
@@ -11,11 +11,13 @@ from xml.etree.ElementTree import Element
 
 from xlrd.formatting import excel_default_palette_b8
 
+from chassis.formats.spreadsheets.highlight_readers import xlsx_drawings
 from chassis.formats.spreadsheets.highlights import (
     PLAIN,
     Area,
     CellColours,
     Comment,
+    Drawing,
     Highlights,
     format_rgb,
     make_colours,
@@ -55,19 +57,24 @@ class _RelatedParts:
     def __init__(self, packed: zipfile.ZipFile, part: str) -> None:
         self._packed = packed
         self.paths: dict[str, str] = {}
-        self._by_type: dict[str, str] = {}
+        self._types: dict[str, str] = {}
         folder, name = posixpath.split(part)
         relations = f"{folder}/_rels/{name}.rels"
         if has_part(packed, relations):
             for relation in iter_elements(packed, relations, "Relationships", "Relationship"):
                 path = posixpath.join(folder, relation.attrib["Target"])
                 self.paths[relation.attrib["Id"]] = path
-                self._by_type[relation.attrib["Type"].rpartition("/")[2]] = path
+                self._types[path] = relation.attrib["Type"].rpartition("/")[2]
 
     def read(self, part_type: str, parent: str, tag: str) -> Iterator[Element]:
-        path = self._by_type.get(part_type)
-        if path and has_part(self._packed, path):
-            yield from iter_elements(self._packed, path, parent, tag)
+        for path, own_type in self._types.items():
+            if own_type == part_type and has_part(self._packed, path):
+                yield from iter_elements(self._packed, path, parent, tag)
+
+    def read_drawings(self) -> Iterator[Drawing]:
+        for path, part_type in self._types.items():
+            if has_part(self._packed, path):
+                yield from xlsx_drawings.read_part(self._packed, part_type, path)
 
 
 class _Styles:
@@ -149,7 +156,8 @@ def _apply_tint(rgb: str, tint: float) -> str:
 
 
 def _read_sheet(packed: zipfile.ZipFile, part: str, styles: _Styles, area: Area) -> Highlights:
-    found = Highlights(_read_comments(_RelatedParts(packed, part)))
+    related = _RelatedParts(packed, part)
+    found = Highlights(_read_comments(related), drawings=list(related.read_drawings()))
     survey = survey_sheet(packed, part)
     found.has_conditional_formats = bool(survey.conditional_styles)
     defaults = [styles.get(survey.column_styles.get(column, "0")) for column in range(area.width)]

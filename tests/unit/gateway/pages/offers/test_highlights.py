@@ -7,6 +7,7 @@ from datetime import date
 from pathlib import Path
 
 import pytest
+import xlsxwriter
 from openpyxl import Workbook
 from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
@@ -19,6 +20,7 @@ from chassis.formats.spreadsheets.highlight_readers.workbook import add_highligh
 from chassis.formats.spreadsheets.table_reader import tables
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.factories.marked_sheets import MarkedSheet, as_ods, as_xls, as_xlsx
+from tests.support.factories.sample_files import picture
 from tests.support.gateway.offer_sheets import NUMBER, OTHER, leave_out, list_doubts, list_unread, make_reader
 
 RED = PatternFill("solid", fgColor="FF0000")
@@ -53,6 +55,22 @@ def make_highlighted():
     sheet["A8"].fill = PatternFill("solid", fgColor=Color(indexed=11))
     sheet.conditional_formatting.add("C2:C9", CellIsRule("greaterThan", ["900"], fill=RED))
     return save(sheet)
+
+
+def make_drawn():
+    """`drawn.xls` and `drawn.ods` are this workbook after `soffice --convert-to`."""
+    content = io.BytesIO()
+    with xlsxwriter.Workbook(content, {"in_memory": True}) as book:
+        sheet = book.add_worksheet()
+        for index, row in enumerate(make_sheet().values):
+            sheet.write_row(index, 0, row)
+        sheet.autofilter("A1:C9")
+        sheet.write_comment("A2", "已核")
+        sheet.insert_textbox("A3", "张三已去世\n暂停发放 13800138000", {"y_offset": 5})
+        sheet.insert_textbox("F12", "checked", {"y_offset": 5})
+        sheet.insert_image("E6", "stamp.png", {"image_data": io.BytesIO(picture()), "y_offset": 5})
+        book.add_worksheet().insert_textbox("A1", "另一张表")
+    return content.getvalue()
 
 
 def read(content, choices=None):
@@ -93,8 +111,21 @@ def test_comments_and_colours_are_shown_with_their_rows(suffix):
         ([3, 9],),
     ]
     assert list_values(found, "conditional-formats")
+    assert not list_values(found, "text-boxes") + list_values(found, "pictures")
     kept = read(content, leave_out(found, "迁出", "#FFFF00"))
     assert [row["line"] for row in kept.rows] == [2, 3, 5, 7, 8, 9]
+
+
+@pytest.mark.parametrize("suffix", ["xlsx", "xls", "ods"])
+def test_text_boxes_are_shown_and_pictures_are_named(suffix):
+    content = make_drawn() if suffix == "xlsx" else Path(__file__).with_name(f"drawn.{suffix}").read_bytes()
+    found = make_reader().read(asyncio.run(read_tables(content, 100, MAX_BYTES, with_highlights=True)), {})
+    boxes = {value.text: value.lines for value in list_values(found, "text-boxes")}
+    assert boxes == {"张三已去世 暂停发放 ***********": [3], "checked": [12]}
+    assert [value.lines for value in list_values(found, "pictures")] == [[6]]
+    assert [value.text for value in list_values(found, "comments")] == ["已核"]
+    assert {row["name"] for row in found.rows} == {"张三"}
+    assert found.unread.open_page == 1
 
 
 def test_decoration_needs_no_review():
@@ -133,6 +164,12 @@ def test_a_thread_is_shown_with_its_replies():
 
 def test_unreadable_comments_do_not_pass_for_none():
     assert "0.unknown-marks" in list_doubts(read(replace_parts(make_highlighted(), {"xl/comments/comment1.xml": "<"})))
+
+
+def test_unreadable_drawings_do_not_pass_for_none():
+    content = replace_parts(make_drawn(), {"xl/drawings/drawing1.xml": "<"})
+    assert "0.unknown-marks" in list_doubts(read(content))
+    assert list_values(read(content, {"0.unknown-marks": "unmarked"}), "unreadable")
 
 
 @pytest.mark.parametrize("write", [as_xlsx, as_xls, as_ods])
