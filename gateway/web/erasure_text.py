@@ -7,6 +7,9 @@ from gateway.i18n import Catalogue
 
 
 def name_place(place: ErasurePlace, translate: Catalogue) -> str:
+    if place.get("title"):
+        title = translate.pick(place["title"])
+        return translate("erasure.field-of" if "result" in place else "erasure.answer-to", name=title)
     if "name" in place:
         return translate("erasure.file-of", name=translate.pick(place["name"]))
     if "event" in place:

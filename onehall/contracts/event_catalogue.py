@@ -123,6 +123,7 @@ CATALOGUE: Final = (
     EventType("case.declared", EventGroup.DOCUMENTS, "citizen"),
     EventType("case.declaration-checked", EventGroup.DOCUMENTS, "officer"),
     EventType("case.declaration-overdue", EventGroup.DOCUMENTS, "system"),
+    EventType("work.content-erased", EventGroup.DOCUMENTS, "officer"),
     EventType("case.rated", EventGroup.RATINGS, "citizen"),
     EventType("case.rating-changed", EventGroup.RATINGS, "citizen"),
     EventType("case.rectification-opened", EventGroup.RATINGS, "system"),
@@ -176,6 +177,7 @@ _FACTS_OF_TYPE: Final[Mapping[str, Mapping[str, str]]] = {
     "case.declaration-checked": {"outcome": "confirmed"},
     "case.evidence-answered": {"outcome": "provided"},
     "case.rectification-closed": {"outcome": "satisfied"},
+    "work.content-erased": {"reason": "other-person", "file": "9f1c2b7e-4d3a-4f6b-8c5d-2e7a1b0c9d48"},
     "step.returned": {"step": "decide", "next_step": "accept"},
 }
 

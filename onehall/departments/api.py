@@ -1584,11 +1584,11 @@ class EventFilter(TypedDict):
     case.overdue, case.escalated, case.rated, case.rating-changed, case.result-revoked,
     case.evidence-requested, case.evidence-answered, case.evidence-overdue, case.evidence-used,
     case.form-corrected, case.declared, case.declaration-checked, case.declaration-overdue,
-    evidence.requested, evidence.overdue, evidence.withdrawn, evidence.answer-refused, question.asked,
-    question.answered, step.returned, step.changed, collection.announced, case.rectification-opened,
-    case.rectification-verified, case.rectification-answered, case.rectification-settled,
-    case.rectification-appealed, case.rectification-disputed, case.rectification-returned,
-    case.rectification-closed"""
+    evidence.requested, evidence.overdue, evidence.withdrawn, evidence.answer-refused, work.content-erased,
+    question.asked, question.answered, step.returned, step.changed, collection.announced,
+    case.rectification-opened, case.rectification-verified, case.rectification-answered,
+    case.rectification-settled, case.rectification-appealed, case.rectification-disputed,
+    case.rectification-returned, case.rectification-closed"""
     departments: NotRequired[list[str]]
     """the competent departments. If a department leaves this out, it gets its own events"""
     regions: NotRequired[list[str]]

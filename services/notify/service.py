@@ -97,7 +97,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event("work.payment-unconfirmed")
     def on_payment_unconfirmed(self, session: Session, envelope: Envelope) -> None:
-        escalations.save_of_payment(session, envelope)
+        escalations.save_for_supervisors(session, envelope)
 
     @on_event("work.item-review-wanted")
     def on_item_review_wanted(self, session: Session, envelope: Envelope) -> None:
@@ -110,6 +110,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     @on_event("work.staff-added")
     def on_staff_added(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_new_staff(session, envelope)
+
+    @on_event("work.copies-remain")
+    def on_copies_remain(self, session: Session, envelope: Envelope) -> None:
+        escalations.save_for_supervisors(session, envelope)
 
     @on_event("work.webhook-failed")
     def on_webhook_failed(self, session: Session, envelope: Envelope) -> None:

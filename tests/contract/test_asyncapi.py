@@ -93,7 +93,14 @@ def test_each_subscribable_event_has_an_example_that_fits_its_schema_and_that_th
 def test_the_document_says_which_types_the_wildcard_leaves_out_and_who_may_receive_them():
     messages = DOCUMENT["components"]["messages"]
     left_out = {name for name in TYPES if not messages[name]["x-in-wildcard"]}
-    assert left_out == {"question.asked", "question.answered", "step.returned", "step.changed", "collection.announced"}
+    assert left_out == {
+        "question.asked",
+        "question.answered",
+        "step.returned",
+        "step.changed",
+        "collection.announced",
+        "work.content-erased",
+    }
     audiences = {
         "case.closed": "case",
         "case.rated": "no-partner",

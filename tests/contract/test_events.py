@@ -84,6 +84,7 @@ EXAMPLE = {
     "valid_until": "2027-11-24",
     "evidence": "3b0b7a52-8d7c-4c8e-9a0e-5d1f2c6b7a90",
     "document": "residence-permit",
+    "file": "9f1c2b7e-4d3a-4f6b-8c5d-2e7a1b0c9d48",
     "outcome": "provided",
     "cause": "removed",
     "joint": "202611240000020",

@@ -18,8 +18,9 @@ until an officer asks for it."""
 
 class ErasurePlace(TypedDict):
     """Where an erased file or text stood, and since when. `kind` is `file`, `entry` (of the history, with `sequence`
-    and `event`), `approval-reason`, `absence` (why a document is lacking), or the kind of an internal entry. `name` is
-    that of a file's document or step."""
+    and `event`), `approval-reason`, `absence` (why a document is lacking), `answer`, `person` (who is named beside
+    the form), `result` (with its number), `result-file`, or the kind of an internal entry. `name` is that of a file's
+    document or step. `field` and `title` name a question, or a field of a result."""
 
     kind: str
     at: str
@@ -28,6 +29,9 @@ class ErasurePlace(TypedDict):
     name: NotRequired[dict[str, str]]
     sequence: NotRequired[int]
     event: NotRequired[str]
+    result: NotRequired[str]
+    field: NotRequired[str]
+    title: NotRequired[dict[str, str]]
 
 
 class TargetView(TypedDict):
@@ -38,11 +42,15 @@ class TargetView(TypedDict):
     has_preview: bool
     texts: list[str]
     is_printed: bool
-    """an issued certificate shows this photo, so it stays"""
+    """a certificate that is not revoked shows this photo, so it stays"""
     is_quoted: bool
     """some of the texts also stand in another place, which is not erased with this one"""
     is_in_result: bool
-    """an issued result has the text, too, and keeps it"""
+    """a result that is not revoked has the text, too, and keeps it"""
+    is_kept: bool
+    """so does an answer or a field that cannot be erased"""
+    has_sealed_copy: bool
+    """a revoked result shows it, and loses its sealed files with it"""
     awaited: list[str]
     """the departments of the bundle's other parts that have yet to erase the file"""
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Final
 from urllib.parse import quote
 
@@ -17,6 +18,7 @@ from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 
 router = Router(prefix="/cases")
 
+_STATED: Final = ("answer", "person", "result")
 _PREVIEWED: Final = tuple(MEDIA_TYPES[kind] for kind in (PDF, *PICTURES))
 
 
@@ -29,7 +31,7 @@ async def show_erasures(page: ThisPage, number: str) -> Response:
 async def change_erasure(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     does = text_in(posted, "does")
-    key = text_in(posted, "_target")[:100]
+    key = text_in(posted, "_target")[:200]
     request = text_in(posted, "request")[:64]
     url = f"/cases/{number}/erasures"
     try:
@@ -72,7 +74,7 @@ async def _show(page: Page, number: str, key: str, status: int = 200) -> Respons
         status,
         case=found["case"],
         targets={target["key"]: target for target in found["targets"]},
-        choices=list(choices.values()),
+        choices=_group_by_heading(choices.values()),
         waiting=[erasure for erasure in found["erasures"] if erasure["status"] != "erased"],
         erased=erased,
         has_just_erased=any(erasure["id"] == query.get("confirmed") for erasure in erased),
@@ -87,3 +89,15 @@ async def _show(page: Page, number: str, key: str, status: int = 200) -> Respons
 def _list_choices(found: Erasures) -> dict[str, TargetView]:
     requested = {erasure["target"] for erasure in found["erasures"]}
     return {target["key"]: target for target in found["targets"] if target["key"] not in requested}
+
+
+def _group_by_heading(targets: Iterable[TargetView]) -> dict[str, list[TargetView]]:
+    groups: dict[str, list[TargetView]] = {"erasure.files": [], "erasure.texts": [], "erasure.answers": []}
+    for target in targets:
+        if target["file"]:
+            groups["erasure.files"].append(target)
+        elif target["places"][0]["kind"] in _STATED:
+            groups["erasure.answers"].append(target)
+        else:
+            groups["erasure.texts"].append(target)
+    return groups

@@ -184,15 +184,18 @@ class CaseDocumentMoved(CaseEvent):
 
 @dataclass(frozen=True, slots=True)
 class ContentErased(CaseEvent):
-    """Two officers have erased a file or a text of the case. `reason` is a code.
+    """Two officers have erased a file or a text of the case, so erase your copy. `reason` is a code.
 
-    This event is private, because older clients of departments do not know it. They find it in the history.
+    `file` is the id of the erased file. If it is `-`, read the case, its history and its result again. Erasures of
+    release 0.9 never name the file. The first word of the type is not `case`, so only a subscription that names it
+    gets it.
     """
 
     type = "work.content-erased"
-    is_private = True
+    is_private = False
 
     reason: str
+    file: str = "-"
 
 
 @dataclass(frozen=True, slots=True)
@@ -256,6 +259,12 @@ class WorkPaymentUnconfirmed(WorkNotice):
     """An API client has approved a payment without confirming its warnings. Only supervisors get it."""
 
     type = "work.payment-unconfirmed"
+
+
+class WorkCopiesRemain(WorkNotice):
+    """Something was erased from a case, and the department's own systems may not learn of it. Supervisors get it."""
+
+    type = "work.copies-remain"
 
 
 class OpinionWanted(WorkNotice):

@@ -14,6 +14,7 @@ from onehall.contracts.collection import ANSWER
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from services.cases.casework import earlier_payments
 from services.cases.casework.approval_warnings import require_confirmed
+from services.cases.casework.erasure.approval import require_nothing_erased
 from services.cases.casework.renewal_warnings import require_refusal_confirmed
 from services.cases.casework.result_entries import store as result_entries
 from services.cases.catalogue.in_memory import ServiceItem
@@ -139,6 +140,7 @@ class Approve(Handler):
         is_information_reply = is_reply(require_withholding(tx, case, sent.withholding, OF_APPROVAL))
         if is_information_reply or self._draft.basis.is_answer:
             require_answer(tx, self._draft)
+        require_nothing_erased(tx, self._draft)
         earlier_payments.index_approval(tx, self._draft)
         change, self._grounds = require_confirmed(tx, change, self._draft, sent, self.client)
         if is_information_reply:

@@ -13,6 +13,7 @@ from typing import Any, Final, NamedTuple, TypedDict
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.text_placeholders import drop_placeholder
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor, is_company
 from services.cases.catalogue.applicant_facts import CASE, PHONE, POSTAL_ADDRESS, of_answers
@@ -30,6 +31,7 @@ _SAVE: Final = text(
     " SELECT * FROM unnest(CAST(:numbers AS text[]), CAST(:contents AS bytea[]))"
     " ON CONFLICT (number) DO UPDATE SET content = excluded.content"
 )
+_DELETE: Final = text("DELETE FROM case_addresses WHERE number = :number RETURNING content")
 _LOAD: Final = Prepared(
     "contact_details_of_cases",
     f"""
@@ -100,11 +102,23 @@ def load(tx: Transaction, cases: Sequence[Case]) -> dict[str, ContactDetails]:
         facts: Mapping[str, Any] = {PHONE: counter_phones.get(number)}
         if number not in of_companies and (form := form_loader.read_or_none(tx.ciphers.forms, stored)):
             facts = of_answers(CASE, schemas[number], form).facts
-        from_form = ContactDetails(str(facts.get(PHONE) or ""), str(facts.get(POSTAL_ADDRESS) or ""))
+        from_form = ContactDetails(_read_fact(facts, PHONE), _read_fact(facts, POSTAL_ADDRESS))
         first, second = (from_form, saved) if is_corrected else (saved, from_form)
         postal = " ".join((first.postal or second.postal).split())
         found[number] = ContactDetails(first.phone or second.phone, postal if len(postal) <= MAX_POSTAL else "")
     return found
+
+
+def erase(tx: Transaction, number: str, answer: str) -> None:
+    """Forget a phone number or a postal address that was erased from the form."""
+    content = tx.session.execute(_DELETE, {"number": number}).scalar()
+    if plain := content and tx.ciphers.addresses.decrypt_or_none(bytes(content), number.encode()):
+        kept = {name: value for name, value in json.loads(plain).items() if value.split() != answer.split()}
+        save(tx, {number: ContactDetails(**kept)})
+
+
+def _read_fact(facts: Mapping[str, Any], fact: str) -> str:
+    return drop_placeholder(str(facts.get(fact) or "")) or ""
 
 
 def _load_counter_phones(tx: Transaction, numbers: list[str]) -> dict[str, str]:

@@ -178,7 +178,7 @@ _TO_SHOW = f"""
         (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins,
         {NOTICES_OF_CASE},
         for_whom, (SELECT content FROM result_entries WHERE result_entries.number = cases.number), begun_from,
-        EXISTS (SELECT FROM erasures WHERE number = cases.number AND erasures.status IN ('proposed', 'asked'))
+        ARRAY(SELECT erasures.status FROM erasures WHERE number = cases.number AND erasures.status <> 'dropped')
     FROM cases
 """  # noqa: S608
 _LOAD_TO_SHOW = Prepared("case_to_show", f"{_TO_SHOW} WHERE number = :number")
@@ -386,6 +386,7 @@ class LoadedCase(NamedTuple):
     begun_from: str | None = None
     """The number of the case of which it is a second attempt."""
     has_erasure_request: bool = False
+    has_erasure: bool = False
     is_form_unreadable: bool = False
     """Only `load_many_to_show` returns such a case. Its `form` is empty, and no decision may rest on that."""
 
@@ -518,7 +519,7 @@ def load_with_history(tx: Transaction, number: str) -> tuple[LoadedCase, list[En
 
 
 def _make_loaded(tx: Transaction, row: Sequence[Any], read: form_loader.Reader = form_loader.read) -> LoadedCase:
-    *row, prefilled, notices, for_whom, result_entries, begun_from, has_erasure_request = row
+    *row, prefilled, notices, for_whom, result_entries, begun_from, erasures = row
     *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
     company = Company(**copy) if copy else None
     case = Case(*columns)
@@ -539,7 +540,8 @@ def _make_loaded(tx: Transaction, row: Sequence[Any], read: form_loader.Reader =
         result_entries,
         notices or (),
         begun_from,
-        has_erasure_request,
+        has_erasure_request="proposed" in erasures or "asked" in erasures,
+        has_erasure="erased" in erasures,
         is_form_unreadable=answers is None,
     )
 

@@ -17,6 +17,7 @@ from onehall.contracts.events import (
     RectificationEscalated,
     StaffAdded,
     WebhookFailed,
+    WorkCopiesRemain,
     WorkNotice,
     WorkPaymentUnconfirmed,
 )
@@ -106,10 +107,10 @@ def save_of_new_staff(session: Session, envelope: Envelope) -> None:
     store.add(session, Escalation(envelope.id, "", "", event.department, SUPERVISOR, envelope.time, told=envelope.type))
 
 
-def save_of_payment(session: Session, envelope: Envelope) -> None:
+def save_for_supervisors(session: Session, envelope: Envelope) -> None:
     event = envelope.data
-    if not isinstance(event, WorkPaymentUnconfirmed):
-        raise TypeError(f"{envelope.type} is about no payment")
+    if not isinstance(event, WorkNotice):
+        raise TypeError(f"{envelope.type} is about no case")
     about = (envelope.id, event.number, event.item, event.department, SUPERVISOR, envelope.time, event.region)
     store.add(session, Escalation(*about, told=envelope.type))
 
@@ -200,7 +201,7 @@ def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[st
         return escalation.told, people
     if escalation.told == WebhookFailed.type:
         return WebhookFailed.type, staff_of(OFFICER, escalation.department, None)
-    if escalation.told == WorkPaymentUnconfirmed.type:
+    if escalation.told in (WorkPaymentUnconfirmed.type, WorkCopiesRemain.type):
         return escalation.told, staff_of(OFFICER, escalation.department, escalation.region)
     log.warning(
         "the department %s has nobody with the role %s, so operators are told that its work is overdue",

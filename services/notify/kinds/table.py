@@ -344,6 +344,8 @@ TO_STAFF: Final = _by_name(
     Kind("work.item-failed", ACTION, Audience.OFFICER, pages.REVIEW, fields.ITEM, Reference.BLANK),
     Kind("work.webhook-failed", ACTION, Audience.SUPERVISORS, pages.DEPARTMENT, fields.NUMBER, Reference.SUBSCRIPTION,
          at_night=AtNight.WAITS),
+    Kind("work.copies-remain", ACTION, Audience.SUPERVISORS, pages.CASE, fields.CASE, Reference.CASE,
+         superseded_by=("work.copies-remain",)),
     Kind("work.staff-added", ACTION, Audience.SUPERVISORS, pages.NEW_STAFF, fields.LINK, Reference.NOTHING,
          at_night=AtNight.WAITS),
     Kind(UNSTAFFED, ACTION, Audience.SUPERVISORS, pages.ITEM, fields.OFFICE, Reference.NOTHING),

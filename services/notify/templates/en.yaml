@@ -163,6 +163,7 @@ short-subjects:
   work.shared: New cases for you
   work.given-department: Case for your office
   work.webhook-failed: Events not delivered
+  work.copies-remain: Copies to erase
   work.staff-added: Accounts to check
   work.unstaffed: Service lacks staff
   work.unstaffed-further: Service lacks staff
@@ -378,6 +379,13 @@ events:
       The webhook {{ number }} has not accepted some events for a day, and we have stopped trying. Your system may lack cases, or show an old state.
 
       Please tell whoever runs it. Once it works, open the subscription and send all failed events again. We do not write again for each further event.
+
+  work.copies-remain:
+    subject: "Erase your own systems' copies: {{ item }} ({{ number }})"
+    body: |
+      Two officers have erased a file or text from case {{ number }} ("{{ item }}").
+
+      If one of your department's own systems or its archive has downloaded this case, it still has a copy. Open "Erase a file or text" in the case to see what was erased, and ask whoever runs the system to erase it there too.
 
   work.staff-added:
     subject: "Staff accounts of your department have changed"

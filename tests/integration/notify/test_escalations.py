@@ -21,6 +21,7 @@ from onehall.contracts.events import (
     MessageEscalated,
     StaffAdded,
     WebhookFailed,
+    WorkCopiesRemain,
     WorkEscalated,
     WorkEscalating,
     WorkGiven,
@@ -319,7 +320,7 @@ def test_officers_hear_of_an_unconfirmed_payment_only_if_they_have_no_supervisor
     recipient = staff.add("supervisor", "parks") if has_supervisor else officer
     event = WorkPaymentUnconfirmed(str(uuid.uuid4()), "N-1", "elderly-card", "parks", ESCALATED.region, None)
     with notify_database.transaction() as session:
-        commands.save_of_payment(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
+        commands.save_for_supervisors(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
     notify_due(notify_database, staff)
     messages, mails = received_by(recipient)
     assert ([event for event, _ in messages], mails) == (["work.payment-unconfirmed"], 1)
@@ -515,6 +516,20 @@ def test_a_failed_webhook_is_reported_to_supervisors_or_else_to_officers(notify_
     first, *others = (received_by(people[role][0]) for role in roles)
     assert first == ([("work.webhook-failed", "Your department's system lacks events: permits")], 1)
     assert all(received == ([], 0) for received in others)
+
+
+@pytest.mark.parametrize("roles", [("supervisor", "officer"), ("officer",)])
+def test_remaining_copies_are_reported_to_supervisors_or_else_to_officers(notify_database, received_by, roles):
+    people = {role: [str(uuid.uuid4())] for role in roles}
+    event = WorkCopiesRemain(str(uuid.uuid4()), "511602-1", "residence-permit", "parks", "511602")
+    with notify_database.transaction() as session:
+        commands.save_for_supervisors(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
+    notify_due(notify_database, lambda role, *_: people.get(role, []))
+    first, *others = (received_by(people[role][0])[0] for role in roles)
+    ((kind, subject),) = first
+    assert kind == "work.copies-remain"
+    assert event.number in subject
+    assert not any(others)
 
 
 @pytest.mark.parametrize("roles", [("supervisor", "officer", "operator"), ("officer", "operator")])

@@ -10,8 +10,8 @@ from chassis.domain.responses.erasures import REASONS
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import SECOND_OFFICER, ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from onehall.contracts.events import ContentErased
-from services.cases.casework.erasure import store
-from services.cases.casework.erasure.access import require_eraser
+from services.cases.casework.erasure import own_systems, store
+from services.cases.casework.erasure.access import is_upgraded, require_eraser
 from services.cases.casework.erasure.files import FileTarget, list_files
 from services.cases.casework.erasure.store import Erasure
 from services.cases.casework.erasure.texts import TextTarget, erase_text, list_texts
@@ -19,6 +19,7 @@ from services.cases.core import access_log, locking_and_history
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
+from services.cases.documents.results import erasure as result_erasure
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
@@ -68,7 +69,7 @@ def confirm_erasure(tx: Transaction, number: str, request_id: str, name: str | N
     if isinstance(target, FileTarget):
         _erase_file(tx, case, agreed, target)
     else:
-        erase_text(tx, case.number, target)
+        erase_text(tx, case, target)
         _record_gap(tx, case, agreed, tx.actor.as_staff(states.OFFICER))
 
 
@@ -90,6 +91,11 @@ def _erase_file(tx: Transaction, case: Case, agreed: Erasure, target: FileTarget
     store.keep_upload_key(tx.session, agreed, target.file.id)
     # Nobody can read an abandoned file. Its row stays until a gateway reports that the bytes have left the store.
     attachments.abandon(tx.session, target.file.id)
+    for result in target.results:
+        if target.file.is_result:
+            result_erasure.forget_file(tx.session, result.id)
+        else:
+            result_erasure.discard_sealed_files(tx, result.id)
     _record_gap(tx, case, agreed, tx.actor.as_staff(states.OFFICER))
     for number, request in sorted(requests.items()):
         part = locking_and_history.require_case(locking_and_history.lock(tx.session, number), number)
@@ -128,7 +134,13 @@ def _withdraw_proposals(tx: Transaction, case: Case, key: str) -> None:
 def _record_gap(tx: Transaction, case: Case, agreed: Erasure, actor: Actor) -> None:
     store.save(tx.session, replace(agreed, status="erased", erased_at=tx.now))
     if not agreed.place["is_internal"]:
-        locking_and_history.add_history_entry(tx, case, ContentErased, actor, reason=agreed.reason, erased=agreed.place)
+        kind, _, file_id = agreed.target.partition(".")
+        facts = {"file": file_id} if kind == "file" else {}
+        locking_and_history.add_history_entry(
+            tx, case, ContentErased, actor, None, reason=agreed.reason, erased=agreed.place, **facts
+        )
+    if is_upgraded(tx):
+        own_systems.notify_supervisors(tx, case, has_event=not agreed.place["is_internal"])
 
 
 def _drop(tx: Transaction, request: Erasure) -> None:

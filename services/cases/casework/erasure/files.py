@@ -7,14 +7,16 @@ from dataclasses import dataclass
 
 from chassis.domain.responses.erasures import ErasurePlace
 from chassis.util.timestamps import time_view
+from services.cases.casework.erasure.access import is_upgraded
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core.joint_parts import store as joint_store
 from services.cases.core.joint_parts.domain import Part
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import joint_documents, step_files, store
-from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.attachments.domain import ISSUED_RESULT, Attachment
 from services.cases.documents.results import photos
 from services.cases.documents.results import store as results
+from services.cases.documents.results.domain import Result
 from services.cases.rules.workflow.case import Case
 
 
@@ -28,12 +30,13 @@ class Use:
 
 @dataclass(frozen=True, slots=True)
 class FileTarget:
-    """`others` are the other parts of the bundle that have the file."""
+    """`others` are the other parts of the bundle that have the file. `results` show it, or were issued with it."""
 
     file: Attachment
     place: ErasurePlace
     others: Sequence[Use]
     is_printed: bool
+    results: Sequence[Result] = ()
 
     @property
     def key(self) -> str:
@@ -53,28 +56,45 @@ def list_files(tx: Transaction, case: Case) -> list[FileTarget]:
         parts = []
         numbers = [case.number]
         attached = store.list_of_case(tx.session, tx.ciphers.files, case.number)
-    printed = _list_printed(tx, numbers)
+    issued = [result for result, _ in results.list_of_cases(tx.session, tx.ciphers.results, numbers)]
+    printed_in = _list_printed(tx, issued)
+    may_erase_void = is_upgraded(tx)
     targets = []
     for file in attached:
+        if file.document == ISSUED_RESULT and file.number == case.number and may_erase_void:
+            targets += _list_issued_file(file, issued)
         # Only a file that has passed its check has a media type. The check of another may still write to the store.
         if file.is_result or file.is_unsent or file.media_type is None:
             continue
+        showing = printed_in.get(file.id, [])
+        is_printed = not all(may_erase_void and result.is_void for result in showing)
         if file.joint:
             uses = _find_uses(tx, file, parts)
             if own := uses.pop(case.number, None):
-                targets.append(FileTarget(file, own.place, list(uses.values()), file.id in printed))
+                targets.append(FileTarget(file, own.place, list(uses.values()), is_printed, showing))
         elif file.number == case.number:
-            targets.append(FileTarget(file, _find_place(tx, case, file, {}), (), file.id in printed))
+            targets.append(FileTarget(file, _find_place(tx, case, file, {}), (), is_printed, showing))
     return targets
 
 
-def _list_printed(tx: Transaction, numbers: Sequence[str]) -> set[str]:
-    """A certificate is rendered from the uploaded photo each time, so erasing that would change an issued result."""
-    printed = set()
-    for result, _ in results.list_of_cases(tx.session, tx.ciphers.results, numbers):
+def _list_printed(tx: Transaction, issued: Sequence[Result]) -> dict[str, list[Result]]:
+    """Map photos to their certificates. These are rendered from the upload each time, so an erasure changes them."""
+    printed_in: dict[str, list[Result]] = {}
+    for result in issued:
         if photo := photos.photo_of(tx, result, tx.item(result.item, result.item_version)):
-            printed.add(photo.id)
-    return printed
+            printed_in.setdefault(photo.id, []).append(result)
+    return printed_in
+
+
+def _list_issued_file(file: Attachment, issued: Sequence[Result]) -> list[FileTarget]:
+    """The office's own file can be erased once every result that was issued with it is void."""
+    own = [result for result in issued if (result.number, result.file_sha256) == (file.number, file.sha256)]
+    if not all(result.is_void for result in own):
+        return []
+    place = ErasurePlace(kind="result-file", at=time_view(file.created_at), is_internal=False)
+    if own:
+        place["result"] = own[-1].document_number
+    return [FileTarget(file, place, (), is_printed=False, results=own)]
 
 
 def _find_uses(tx: Transaction, file: Attachment, parts: Sequence[Part]) -> dict[str, Use]:

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
 from chassis.domain.responses.erasures import Erasures, ErasureView, TargetView
 from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
-from services.cases.casework.erasure import store
-from services.cases.casework.erasure.access import require_eraser
+from services.cases.casework.erasure import answer_copies, result_copies, store
+from services.cases.casework.erasure.access import is_upgraded, require_eraser
 from services.cases.casework.erasure.commands import has_lapsed
 from services.cases.casework.erasure.files import FileTarget, list_files
+from services.cases.casework.erasure.protection import list_values, load_protection
 from services.cases.casework.erasure.store import Erasure
 from services.cases.casework.erasure.texts import TextTarget, list_texts
 from services.cases.core import access_log
@@ -67,18 +69,49 @@ def _describe_file(tx: Transaction, target: FileTarget, erasures: Sequence[Erasu
         is_printed=target.is_printed,
         is_quoted=False,
         is_in_result=False,
+        is_kept=False,
+        has_sealed_copy=tx.has_seals and bool(target.results) and not (target.is_printed or target.file.is_result),
         awaited=sorted({case.department for case in awaited}),
     )
 
 
+@dataclass(slots=True)
+class _Remaining:
+    """The texts that no erasure reaches, so that both officers know what stays."""
+
+    in_results: set[str] = field(default_factory=set)
+    protected: set[str] = field(default_factory=set)
+
+
 def _describe_texts(tx: Transaction, case: Case) -> list[TargetView]:
     texts = list_texts(tx, case)
+    remaining = _load_remaining(tx, case, texts)
+    return [_describe_text(tx, target, texts, remaining) for target in texts]
+
+
+def _load_remaining(tx: Transaction, case: Case, targets: Sequence[TextTarget]) -> _Remaining:
     issued = results.list_of_case(tx.session, tx.ciphers.results, case.number)
-    in_results = {content.reason for _, content in issued}
-    return [_describe_text(target, texts, in_results) for target in texts]
+    protection = load_protection(tx, case, issued)
+    may_erase_void = is_upgraded(tx)
+    remaining = _Remaining()
+    for result, content in issued:
+        if result.is_void and may_erase_void:
+            remaining.protected |= result_copies.list_kept_texts(content, protection)
+        else:
+            remaining.in_results |= result_copies.list_stated_texts(content)
+    erasable: set[tuple[str, ...]] = set()
+    for target in targets:
+        erasable.update((copy.place["field"], *copy.texts) for copy in target.copies if copy.place["kind"] == "answer")
+    for form in answer_copies.list_forms(tx, case):
+        remaining.protected.update(
+            value.text for value in list_values(form) if (value.path, value.text) not in erasable
+        )
+    return remaining
 
 
-def _describe_text(target: TextTarget, of_case: Sequence[TextTarget], in_results: Collection[str | None]) -> TargetView:
+def _describe_text(
+    tx: Transaction, target: TextTarget, of_case: Sequence[TextTarget], remaining: _Remaining
+) -> TargetView:
     return TargetView(
         key=target.key,
         places=[copy.place for copy in target.copies],
@@ -87,9 +120,15 @@ def _describe_text(target: TextTarget, of_case: Sequence[TextTarget], in_results
         texts=list(target.texts),
         is_printed=False,
         is_quoted=any(other.quotes(target) for other in of_case if other is not target),
-        is_in_result=any(typed in in_results for typed in target.texts),
+        is_in_result=_is_within(target, remaining.in_results),
+        is_kept=_is_within(target, remaining.protected),
+        has_sealed_copy=tx.has_seals and any(copy.place["kind"] == "result" for copy in target.copies),
         awaited=[],
     )
+
+
+def _is_within(target: TextTarget, others: Collection[str]) -> bool:
+    return any(typed in other for typed in target.texts for other in others)
 
 
 def _describe_erasures(

@@ -37,6 +37,14 @@ _DELETE_OF_PART = text(
     "DELETE FROM case_form_versions"
     " WHERE part_entry IN (SELECT id FROM joint_part_history WHERE joint = :joint AND item = :item)"
 )
+_OF_CASE_AND_PART = text(
+    """
+    SELECT CAST(id AS text) AS id, content FROM case_form_versions WHERE number = :number
+        OR part_entry = ANY (ARRAY(SELECT id FROM joint_part_history WHERE joint = :joint AND item = :item))
+    ORDER BY sequence NULLS FIRST, part_entry, id
+    """
+)
+_REWRITE = text("UPDATE case_form_versions SET content = :content WHERE id = CAST(:id AS uuid)")
 
 
 class Forms(NamedTuple):
@@ -88,8 +96,19 @@ def delete_for_part(session: Session, joint: str, item: str) -> None:
     session.execute(_DELETE_OF_PART, {"joint": joint, "item": item})
 
 
-def _encrypt(cipher: DataCipher, forms: Forms) -> dict[str, Any]:
-    row_id = str(uuid.uuid4())
+def load_readable(session: Session, cipher: DataCipher, number: str, joint: str | None, item: str) -> dict[str, Forms]:
+    """Return the corrections of a case by the ids of their rows, beginning with those that it got as a waiting part."""
+    rows = session.execute(_OF_CASE_AND_PART, {"number": number, "joint": joint, "item": item})
+    return {row.id: forms for row in rows if (forms := _decrypt(cipher, row))}
+
+
+def rewrite(session: Session, cipher: DataCipher, row_id: str, forms: Forms) -> None:
+    """Only an erasure may change an earlier form."""
+    session.execute(_REWRITE, _encrypt(cipher, forms, row_id))
+
+
+def _encrypt(cipher: DataCipher, forms: Forms, row_id: str | None = None) -> dict[str, Any]:
+    row_id = row_id or str(uuid.uuid4())
     given = {name: value for name, value in forms._asdict().items() if value is not None}
     return {"id": row_id, "content": cipher.encrypt(json.dumps(given).encode(), row_id.encode())}
 

@@ -27,6 +27,10 @@ _SAVE: Final = with_next(
     SET content = coalesce(excluded.content, known.content), request = coalesce(excluded.request, known.request)
     """)
 )
+_FORGET_REQUEST: Final = text(
+    "WITH plain AS (UPDATE cases SET request_digest = '' WHERE number = :number AND request_digest <> '')"
+    " UPDATE case_forms SET request = NULL WHERE key = :number"
+)
 _DELETE: Final = with_next(text("DELETE FROM case_forms WHERE key = :key"))
 
 
@@ -67,6 +71,11 @@ def save(session: Session, cipher: DataCipher, forms: Mapping[str, Plain], *, is
     rows = [encrypt(cipher, plain, known.get(key)) for key, plain in forms.items()]
     ids, contents, requests = map(list, zip(*rows, strict=True))
     session.execute(_SAVE, {"keys": list(forms), "ids": ids, "contents": contents, "requests": requests})
+
+
+def forget_request(session: Session, number: str) -> None:
+    """After an erasure, the digest would confirm a guess. A repeat of the filing is then refused, and files nothing."""
+    session.execute(_FORGET_REQUEST, {"number": number})
 
 
 def delete(session: Session, key: str) -> None:

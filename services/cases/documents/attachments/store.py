@@ -194,6 +194,10 @@ _REFUSE_OUTDATED = text(
     " AND status IN ('uploading', 'received', 'clean')"
 )
 _ABANDON = text("UPDATE attachments SET status = 'abandoned', checking_until = NULL WHERE id = CAST(:id AS uuid)")
+_DISCARD_OBJECT = text(
+    "INSERT INTO attachments (id, applicant, document, name, length, status, channel, created_at, expires_at)"
+    " VALUES (CAST(:id AS uuid), '-', '-', :name, 0, 'abandoned', '-', :now, :now) ON CONFLICT (id) DO NOTHING"
+)
 _SET_ASIDE = text("UPDATE attachments SET document = :prefix || document WHERE id = CAST(:id AS uuid)")
 # a file keeps its draft's id until the draft is deleted; if no case has taken it over by then, it belongs to nothing
 _BIND = text(
@@ -491,6 +495,11 @@ def refuse_outdated(session: Session, draft: str, documents: Sequence[str]) -> N
 
 def abandon(session: Session, attachment_id: str) -> None:
     session.execute(_ABANDON, {"id": attachment_id})
+
+
+def discard_object(session: Session, cipher: DataCipher, object_id: str, now: datetime) -> None:
+    """Have a gateway remove a file of the store that is no attachment. It is retried like an abandoned one."""
+    session.execute(_DISCARD_OBJECT, {"id": object_id, "name": cipher.encrypt(b"", object_id.encode()), "now": now})
 
 
 def set_aside(session: Session, attachment_id: str, sequence: int) -> None:

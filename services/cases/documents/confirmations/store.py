@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import uuid
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from typing import Final
 
@@ -26,6 +26,7 @@ _OF_CASES: Final = text(
 _OUTDATE: Final = text(
     "UPDATE form_confirmations SET is_current = false WHERE number = :number AND is_current RETURNING document"
 )
+_REWRITE: Final = text("UPDATE form_confirmations SET content = :content WHERE id = :id")
 
 
 def add(tx: Transaction, number: str, confirmation: Confirmation) -> None:
@@ -39,6 +40,17 @@ def add(tx: Transaction, number: str, confirmation: Confirmation) -> None:
 def outdate(tx: Transaction, number: str) -> list[str]:
     """End the current confirmations of a case, and return their forms."""
     return list(tx.session.scalars(_OUTDATE, {"number": number}))
+
+
+def replace_digests(tx: Transaction, number: str, digests: Mapping[str, str]) -> None:
+    """Follow an erasure. An old digest would confirm a guess of the erased answer, and no form would match it."""
+    for row in tx.session.execute(_OF_CASES, {"numbers": [number]}).all():
+        row_id = str(row.id).encode()
+        fields = json.loads(tx.ciphers.filers.decrypt_or_none(bytes(row.content), row_id) or "{}")
+        if fields.get("digest") in digests:
+            fields["digest"] = digests[fields["digest"]]
+            content = tx.ciphers.filers.encrypt(json.dumps(fields).encode(), row_id)
+            tx.session.execute(_REWRITE, {"id": row.id, "content": content})
 
 
 def list_for_case(tx: Transaction, case: Case) -> list[Confirmation]:

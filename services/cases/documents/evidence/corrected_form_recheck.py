@@ -7,11 +7,13 @@ it: `onehall doctor` then lists the case until somebody has reviewed it.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.db.database import Session
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.events import CaseEvidenceAnswered
 from services.cases.core import store as cases
@@ -28,6 +30,7 @@ BATCH: Final = 50
 
 _WAITING = text("SELECT number FROM evidence_to_recheck WHERE doubted_at IS NULL ORDER BY number LIMIT :most")
 _DONE = text("DELETE FROM evidence_to_recheck WHERE number = :number")
+_IS_LISTED = text("SELECT EXISTS (SELECT FROM evidence_to_recheck WHERE number = :number)")
 _FLAG_FOR_REVIEW = text("UPDATE evidence_to_recheck SET doubted_at = :at, sequence = :sequence WHERE number = :number")
 
 
@@ -39,6 +42,15 @@ def recheck(transaction: TransactionFactory) -> int:
     with transaction() as tx:
         numbers = list(tx.session.execute(_WAITING, {"most": BATCH}).scalars())
     return sum(_recheck(transaction, number) for number in numbers)
+
+
+@contextmanager
+def suppressed(session: Session, number: str) -> Iterator[None]:
+    """Change the form of a locked case without casting doubt on its evidence. An erasure is no correction."""
+    was_listed = session.execute(_IS_LISTED, {"number": number}).scalar()
+    yield
+    if not was_listed:
+        session.execute(_DONE, {"number": number})
 
 
 def _recheck(transaction: TransactionFactory, number: str) -> bool:

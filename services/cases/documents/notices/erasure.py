@@ -1,4 +1,4 @@
-"""Erases what staff have typed into a notice."""
+"""Erases what staff have typed into a notice, and the names that it has taken from the application."""
 
 from __future__ import annotations
 
@@ -25,3 +25,17 @@ def erase_texts(tx: Transaction, number: str, sequence: int) -> None:
         if requested["text"]:
             requested["text"] = ERASED
     store.update(tx.session, tx.ciphers.notices, notice.id, content)
+
+
+def erase_name(tx: Transaction, number: str, name: str) -> None:
+    """A notice that has this name loses its sealed file, as in `erase_texts`."""
+    for notice in store.load(tx.session, tx.ciphers.notices, number).values():
+        content = notice.content
+        if content is None or name not in (content["applicant"], content["named"]):
+            continue
+        seal_queue.withdraw(tx.session, [notice.id], "changed", tx.now)
+        if content["applicant"] == name:
+            content["applicant"] = ERASED
+        if content["named"] == name:
+            content["named"] = ERASED
+        store.update(tx.session, tx.ciphers.notices, notice.id, content)

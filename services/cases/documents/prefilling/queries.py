@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping
 from itertools import islice
 from typing import Any, Final
 
+from chassis.domain.text_placeholders import ERASED
 from chassis.domain.working_days import day_of
 from onehall.contracts import access
 from onehall.contracts.actors import OWN_CLIENTS, Actor
@@ -135,6 +136,7 @@ def _list_stated(tx: Transaction, applicant: str, own: Collection[Known]) -> lis
     of_cases = []
     for case in islice(store.iterate_answered(tx, applicant, MAX_CASES), MAX_CASES):
         known = _of(tx, applicant_facts.CASE, case, case.form)
+        rejected += [(fact, value) for fact, value in known.facts.items() if value == ERASED]
         if case.was_refused:
             rejected.append((BANK_ACCOUNT, known.facts.get(BANK_ACCOUNT)))
             continue

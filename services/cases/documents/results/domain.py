@@ -173,6 +173,11 @@ class Result:
         return self.status == VALID or (self.status, self.end_reason) == (SUPERSEDED, RENEWED)
 
     @property
+    def is_void(self) -> bool:
+        """Whether the result was revoked, or its case was decided again. It never becomes valid again."""
+        return self.status == REVOKED or (self.status, self.end_reason) == (SUPERSEDED, REOPENED)
+
+    @property
     def was_revoked(self) -> bool:
         """Whether the approval was revoked by a review before the next one superseded it."""
         return (self.decision, self.status, self.end_reason) == ("approved", SUPERSEDED, REOPENED)

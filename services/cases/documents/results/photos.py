@@ -43,6 +43,14 @@ _STATES: Final = text(
     JOIN cases USING (number)
     """  # noqa: S608 - the text has no user input
 )
+_HAS_ERASED_NEWER: Final = text(
+    """
+    SELECT EXISTS (
+        SELECT FROM erasures WHERE number = :number AND status = 'erased' AND place ->> 'document' = :document
+            AND CAST(place ->> 'at' AS timestamptz) BETWEEN :since AND :until AND erased_at >= :until
+    )
+    """
+)
 
 
 def list_states(tx: Transaction, listed: Iterable[Case]) -> dict[str, str]:
@@ -103,7 +111,16 @@ def photo_of(tx: Transaction, result: Result, item: ServiceItem) -> Attachment |
     document = _find_document(result, item)
     if document is None:
         return None
-    return _choose_photo(store.list_of_case(tx.session, tx.ciphers.files, result.number), document, result)
+    photo = _choose_photo(store.list_of_case(tx.session, tx.ciphers.files, result.number), document, result)
+    if photo and result.is_void and _has_erased_newer(tx, result, photo):
+        return None
+    return photo
+
+
+def _has_erased_newer(tx: Transaction, result: Result, photo: Attachment) -> bool:
+    """An older picture must not take the place of the one that was printed and then erased."""
+    values = {"number": result.number, "document": photo.document, "since": photo.created_at, "until": result.issued_at}
+    return bool(tx.session.execute(_HAS_ERASED_NEWER, values).scalar())
 
 
 def find_draft_photo(handed_in: Sequence[Attachment], result: Result, item: ServiceItem) -> str | None:

@@ -55,6 +55,7 @@ _INSERT = text(
     )
     """  # noqa: S608
 )
+_SAVE_CONTENT = text("UPDATE results SET content = :content WHERE id = CAST(:id AS uuid)")
 _REVOKE = text(
     f"""
     UPDATE results AS r SET status = 'revoked', ended_at = coalesce(r.ended_at, :now), end_reason = :reason,
@@ -149,14 +150,23 @@ def insert(
 ) -> None:
     """Save a new result. `replaced_by` and `preferred_at` decide its position among certificates
     (`certificate_replacement_rules`)."""
-    saved = asdict(content)
-    del saved["grounds"]
-    encrypted = cipher.encrypt(json.dumps(saved, ensure_ascii=False).encode(), result.id.encode())
+    encrypted = _encrypt(cipher, result.id, content)
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}
     company = {"company": json.dumps(result.company) if result.company else None}
     stored = {"code_hash": hash_code(content.code), "content": encrypted}
     session.execute(_INSERT, asdict(result) | issuer | company | stored | position)
+
+
+def save_content(session: Session, cipher: DataCipher, result_id: str, content: Content) -> None:
+    """Only an erasure may change what a result states."""
+    session.execute(_SAVE_CONTENT, {"id": result_id, "content": _encrypt(cipher, result_id, content)})
+
+
+def _encrypt(cipher: DataCipher, result_id: str, content: Content) -> bytes:
+    saved = asdict(content)
+    del saved["grounds"]
+    return cipher.encrypt(json.dumps(saved, ensure_ascii=False).encode(), result_id.encode())
 
 
 def revoke(session: Session, number: str, reason: str, now: datetime) -> str | None:

@@ -9,6 +9,7 @@ from datetime import datetime
 from typing import Any
 
 from chassis.domain import for_whom as for_whom_fields
+from chassis.domain.text_placeholders import ERASED
 from onehall.contracts.questions import Form, Question
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.question_meaning import asks_the_same, carry_answer, has_new_meaning, keeps_rows
@@ -82,7 +83,9 @@ def find_dropped(before: Form, answered: Mapping[str, Any], form: Form, kept: Ma
     for earlier in before.walk(answered):
         old = earlier.question
         is_own_fact = old.schema.get(applicant_facts.MARK) not in (None, applicant_facts.SOMEBODY_ELSE)
-        if earlier.key not in asked or earlier.value in (None, "", []) or old.computed or old.columns or is_own_fact:
+        if earlier.key not in asked or earlier.value in (None, "", [], ERASED):
+            continue
+        if old.computed or old.columns or is_own_fact:
             continue
         carried = carry_answer(earlier.value, old, asked[earlier.key].question)
         if not is_whole(earlier.value, carried):
@@ -97,6 +100,8 @@ def keep_fitting(
     today's form, none is copied, because nobody might notice that the last ones are missing."""
     kept = {}
     for name, value in answers.items():
+        if value == ERASED:
+            continue
         new, old = questions.get(name), before.get(name)
         if (carried := carry_answer(value, old, new)) is not None:
             kept[name] = carried

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from chassis.domain import for_whom as for_whom_fields
+from chassis.domain.text_placeholders import ERASED
 from onehall.contracts.questions import cell_key, conditional_documents, held_licence
 from services.cases.casework.second_attempts import ANSWER_EVENTS
 from services.cases.catalogue import applicant_facts as facts
@@ -75,7 +76,7 @@ def read_for_whom(tx: Transaction, first: FirstAttempt, item: ServiceItem) -> di
     answers = for_whom_fields.to_answers(given, list_choices(tx, item))
     if _is_by_colleague(tx, first):
         answers.pop(for_whom_fields.ID_NUMBER, None)
-    return answers
+    return {name: answer for name, answer in answers.items() if answer != ERASED}
 
 
 def _is_by_colleague(tx: Transaction, first: FirstAttempt) -> bool:

@@ -76,7 +76,7 @@ def test_a_file_of_an_ended_case_is_erased_on_the_pages_and_leaves_a_gap(desk):
     assert "有清除文件或文字的请求待确认" in desk.open(number).text
     page = desk.open(f"{number}/erasures").text
     assert f"/documents/{file}/pages/1" in page
-    assert "已出具的办理结果、其他申请中复用的副本和备份仍会保留" in page
+    assert "未撤销的办理结果、其他申请中复用的副本和备份仍会保留" in page
     assert desk.client.get(f"/documents/{file}/small").status_code == 200
     (request,) = desk.call("get_erasures", number, actor=colleague)["erasures"]
     for _ in range(2):

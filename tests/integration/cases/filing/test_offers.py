@@ -10,6 +10,7 @@ from datetime import date, timedelta
 from threading import Barrier
 
 import pytest
+import xlsxwriter
 from openpyxl import Workbook, load_workbook
 from openpyxl.comments import Comment
 from openpyxl.styles import PatternFill
@@ -168,6 +169,22 @@ def test_both_officers_see_comments_and_colours(city):
     url = continue_with(editor, asked, **keep_all(asked)).headers["Location"]
     for page in (asked, open_pages(city, OFFICER).get(url)):
         for part in ("批注 · A列“姓名”", "&lt;b&gt;已去世", "红色底色（B列）", "未标颜色"):
+            assert part in page.text
+
+
+def test_both_officers_see_text_boxes_and_are_told_of_shapes(city):
+    content = io.BytesIO()
+    with xlsxwriter.Workbook(content, {"in_memory": True}) as book:
+        sheet = book.add_worksheet()
+        sheet.write_row(0, 0, ["姓名", "身份证号", "补贴金额"])
+        sheet.write_row(1, 0, ["甲", new_id_number(date(1940, 2, 1)), 600])
+        sheet.insert_textbox("A2", "<b>已去世")
+        sheet.insert_textbox("F2", "")
+    editor = open_pages(city, EDITOR)
+    asked = post_list(editor, content.getvalue())
+    url = continue_with(editor, asked, **keep_all(asked)).headers["Location"]
+    for page in (asked, open_pages(city, OFFICER).get(url)):
+        for part in ("文本框", "&lt;b&gt;已去世", "图片和图形", "请核对原表"):
             assert part in page.text
 
 

@@ -22,6 +22,7 @@ from gateway.official_seals.documents import OFD, UNSEALED_PART
 from gateway.official_seals.service import NoAnswer, Sealed
 from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
+from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ActionNotAllowed, NotFound, ServiceUnavailable
 from services.cases.casework import case_actions
 from services.cases.core.second_officer.domain import UNDO_WINDOW
@@ -38,7 +39,8 @@ from services.cases.documents.results import (
 from services.cases.documents.results import commands as result_commands
 from services.cases.documents.results.domain import ERROR
 from tests.support.cases.archive import Archive
-from tests.support.cases.driver import CLERK, OFFICER, SUPERVISOR
+from tests.support.cases.driver import CLERK, OFFICER, SUPERVISOR, Driver
+from tests.support.cases.erasures import erase, find_key
 from tests.support.cases.results import KEYS, ResultDriver
 from tests.support.cases.transactions import transaction
 from tests.support.checks.pdf_signatures import checked
@@ -403,6 +405,26 @@ def test_the_sealed_file_of_a_changed_result_is_kept(city):
     assert city.sealed(number) not in (None, issued)
     assert city.store.read(seal.id, part_with(seal.sha256)) == issued
     assert city.within(lambda tx: withdrawn_seals.load_digests(tx.session, [seal.id]))
+
+
+@pytest.mark.parametrize("is_withdrawn", [True, False])
+def test_an_erasure_removes_the_sealed_file_of_a_revoked_result(city, is_withdrawn):
+    number = city.approve(current_address="王五家门口")
+    city.later = SOON
+    city.seal()
+    seal = city.row(number)
+    with Driver(city.database).transaction(OFFICER, datetime.now(UTC), asked_by=SUPERVISOR.subject) as tx:
+        result_commands.revoke(tx, number, "error", "wrong address")
+    city.later += timedelta(seconds=10)
+    if is_withdrawn:
+        city.seal()
+    office = Driver(city.database).given(now=datetime.now(UTC))
+    erase(office, number, find_key(office, number, "王五家门口"))
+    city.seal()
+    assert len(city.service.withdrawn) == 1
+    assert not city.within(lambda tx: withdrawn_seals.load_digests(tx.session, [seal.id]))
+    assert seal.id in office.call("take_unwanted", actor=SYSTEM)
+    assert not office.call("export_case", number, False, actor=OFFICER)["record"]["files"]
 
 
 def test_a_worker_that_was_held_up_does_not_remove_the_kept_file(city):

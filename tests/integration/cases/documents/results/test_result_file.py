@@ -17,6 +17,7 @@ from services.cases.documents.results import commands as results
 from services.cases.rules.workflow.permissions import ANY_VERSION
 from tests.support.cases.attachments import Hall
 from tests.support.cases.driver import OFFICER, SUPERVISOR, CaseDriver
+from tests.support.cases.erasures import erase
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import bearer
 from tests.support.gateway.results import made
@@ -60,6 +61,20 @@ class Desk(CaseDriver, Hall):
 @pytest.fixture
 def desk(cases_database):
     return Desk(cases_database)
+
+
+def test_two_officers_erase_the_file_of_a_revoked_result(desk):
+    file = desk.upload(WRONG).json()["id"]
+    desk.act("accept_and_approve")
+    with pytest.raises(ActionNotAllowed):
+        erase(desk, desk.number, f"file.{file}")
+    desk.do(desk.take_back, "revoke", actor=SUPERVISOR)
+    erase(desk, desk.number, f"file.{file}")
+    desk.work()
+    assert file not in desk.objects
+    record = desk.call("export_case", desk.number, False, actor=OFFICER)["record"]
+    assert [erased["place"]["kind"] for erased in record["erasures"]] == ["result-file"]
+    assert "file-lost" not in str(record["gaps"])
 
 
 def test_approval_issues_the_last_file_and_names_its_digest(desk):
