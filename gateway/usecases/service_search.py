@@ -37,6 +37,8 @@ def find_referral_page(referral: dict[str, Any]) -> PageLink | None:
     """Return our page to which a referral leads, or None if it leads to the other office's `site`."""
     if referral.get("halls") is not None:
         return PageLink("/halls")
+    if "records" in referral:
+        return PageLink("/records")
     if referral["page"] == "message":
         return PageLink("/messages/new", {"kind": "complaint"})
     if referral["page"]:
