@@ -1367,7 +1367,8 @@ CREATE TABLE registries (
     max_requests integer DEFAULT 4 NOT NULL,
     region text,
     at_counter boolean DEFAULT false NOT NULL,
-    for_applications boolean DEFAULT false NOT NULL
+    for_applications boolean DEFAULT false NOT NULL,
+    gives_lists boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE registry_questions (
@@ -1761,7 +1762,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0161');
+INSERT INTO alembic_version VALUES ('0162');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

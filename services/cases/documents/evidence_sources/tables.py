@@ -42,6 +42,7 @@ registries = Table(
     Column("region", Text),
     Column("at_counter", Boolean, nullable=False, server_default="false"),
     Column("for_applications", Boolean, nullable=False, server_default="false"),
+    Column("gives_lists", Boolean, nullable=False, server_default="false"),
 )
 
 # one row for each question; its search keys are deleted when it is finished
