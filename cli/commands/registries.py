@@ -90,6 +90,11 @@ registry.add_command(record_types.revoke_proof)
     help=f"With --record: how many requests it gets at once. The default is {registers.DEFAULT_REQUESTS}.",
 )
 @click.option("--region", help="With --record: the region of the office whose name and seal its proofs bear.")
+@click.option(
+    "--for-applications/--not-for-applications",
+    default=None,
+    help="With --record: whether its records may join applications. Ask its department first. The default is not.",
+)
 def add(
     name: str,
     owner: str,
@@ -100,6 +105,7 @@ def add(
     records: tuple[str, ...],
     max_requests: int | None,
     region: str | None,
+    for_applications: bool | None,
 ) -> None:
     """Add the register NAME, or change it. Print it as JSON.
 
@@ -109,12 +115,14 @@ def add(
         if kinds or is_library:
             raise click.UsageError("--record cannot be used with --kind or --library; add two registers")
         slots = max_requests or registers.DEFAULT_REQUESTS
-        _connect_records(registers.Connection(name, owner, url, client_id, records, slots, region))
+        _connect_records(registers.Connection(name, owner, url, client_id, records, slots, region, for_applications))
         return
     if not kinds:
         raise click.UsageError("Missing option '--kind' or '--record'.")
     if max_requests or region:
         raise click.UsageError("--max-requests and --region need --record")
+    if for_applications is not None:
+        raise click.UsageError("--for-applications needs --record")
     if not is_library:
         warn_of_unlisted(owners=[owner])
     database = cases_database()
@@ -139,6 +147,8 @@ def _connect_records(connection: registers.Connection) -> None:
     plain = os.environ.get("ONEHALL_ENVIRONMENT") == "local"
     with database.transaction() as session:
         registers.connect(session, connection, departments, plain=plain, now=datetime.now(UTC))
+        is_enabled = registers.load_sources(session)[connection.types[0]].for_applications
+        connection = replace(connection, for_applications=is_enabled)
         note_change(session, "registry", connection.name, "added or changed")
     click.echo(json.dumps(asdict(connection), ensure_ascii=False, indent=2))
 

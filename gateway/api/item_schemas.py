@@ -82,6 +82,9 @@ class ItemDocument(BaseModel):
     own_in: list[str] | None = Field(
         default=None, description="`holder` and `is_own_id` hold only in these situations. In others it must be sent"
     )
+    record: dict[str, Any] | None = Field(
+        default=None, description="the `type` and `fields` of the applicant's record that a draft can fetch for it"
+    )
     is_printed: bool | None = Field(default=None, description="whether the certificate shows this picture")
     accept: list[str] | None = Field(
         default=None, description="the accepted types of file. Without it: pdf, jpeg and png"

@@ -151,6 +151,7 @@ class ItemDocument(TypedDict):
     holder: NotRequired[Literal["applicant", "agent", "representative", "spouse", "other"] | None]
     """whose document it is. A company need not send the applicant's `company-licence`"""
     own_in: NotRequired[list[str] | None]
+    record: NotRequired[dict[str, Any] | None]
     """`holder` and `is_own_id` hold only in these situations. In others it must be sent"""
     is_printed: NotRequired[bool | None]
     """whether the certificate shows this picture"""

@@ -31,7 +31,7 @@ from services.cases.documents.records.tiles import add_tiles, search_tiles
 from services.cases.documents.requirements import joint as joint_documents
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.automatic.promise import is_usually_instant
-from services.cases.filing.drafts import quick_filing, start_page
+from services.cases.filing.drafts import quick_filing, record_offers, start_page
 from services.cases.filing.drafts.for_offer import add_offer
 from services.cases.item_editing.linking.queries import count_waiting
 from services.cases.item_editing.preview import ItemPreview, get_preview
@@ -182,4 +182,5 @@ class CatalogueEntrypoints(CasesBase):
             question = find_for_page(tx, self.catalogue.get(item), {})
             start["for_whom"] = narrow_to_offer(question) if "list_offer" in start["item"] else question
             start["registers"] = quick_filing.registry_documents_of(tx, self.catalogue.get(item))
+            start["record_offers"] = record_offers.list_first_offers(tx, self.catalogue.get(item))
             return start | ({"known": get_known_answers(tx, item, account)} if with_known else {})

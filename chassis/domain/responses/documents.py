@@ -55,6 +55,18 @@ BY_UPLOAD: Final = "upload"
 """The choice to hand a document in oneself."""
 
 
+class RecordTerms(TypedDict):
+    """What of the person's own record is stored with the case. Show it before you ask for consent."""
+
+    fields: list[LanguageText]
+    rows: LanguageText | None
+    """the title of its rows, if those are stored"""
+    months: int
+    """how many months of rows; 0 if they have no period"""
+    fills: list[str]
+    """the questions that it prefills if they are empty. Repeat the choice once the record has arrived"""
+
+
 class ChoiceView(TypedDict):
     id: str
     way: Way
@@ -67,6 +79,7 @@ class ChoiceView(TypedDict):
     fields: dict[str, Any]
     """what a held certificate states"""
     labels: dict[str, Any]
+    record: NotRequired[RecordTerms]
 
 
 class OfferView(TypedDict):

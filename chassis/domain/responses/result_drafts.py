@@ -14,6 +14,10 @@ ANSWER_ABOUT_OTHER: Final = "answer-about-other"
 """A note of a draft: the enquiry names somebody else, so only a counter hands out its answer."""
 ANSWER_AT_COUNTER: Final = "answer-at-counter"
 """A note of a draft: whoever has filed the enquiry could not read its answer in the way in which they filed."""
+ABOVE_BALANCE: Final = "above-balance"
+"""A note of a draft: the proposed amount, or else the one applied for, is above the balance in the record."""
+BALANCE_UNCHECKED: Final = "balance-unchecked"
+"""A note of a draft: a record limits the payment, but the case has none, or the reader may not read it."""
 
 Asking = Literal["no", "folded", "open", "required", "named"]
 
@@ -49,6 +53,13 @@ class DraftAccount(TypedDict):
     """the way in which it was entered, such as `self`; null if that is unknown"""
     is_half_replaced: bool
     """of bank and number, only one is still that of an earlier case"""
+
+
+class DraftBalance(TypedDict):
+    title: dict[str, str]
+    amount: str
+    as_of: str
+    """when the register has stated it. It may have changed since"""
 
 
 class EditableValue(TypedDict):
@@ -107,6 +118,8 @@ class ResultDraft(TypedDict):
     """the titles of the values that it will show whole"""
     photo: NotRequired[str]
     """the id of the file that is printed on the certificate"""
+    balance: NotRequired[DraftBalance]
+    """the balance in the applicant's record, with which the officer compares the payment"""
 
 
 class TypedInput(TypedDict):

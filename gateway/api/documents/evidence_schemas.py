@@ -9,7 +9,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from chassis.domain.responses import LanguageText
-from chassis.domain.responses.documents import ChoiceView
+from chassis.domain.responses.documents import ChoiceView, RecordTerms
 from gateway.api.item_schemas import NamedItem
 from gateway.api.response_models import describes
 from gateway.api.schemas import DAY_FORMAT, TIME_FORMAT, Body, Code, Form, Text
@@ -109,6 +109,11 @@ class Evidence(BaseModel):
     is_lost: bool = Field(description="true if the contents can no longer be read")
 
 
+@describes(RecordTerms)
+class RecordConsent(BaseModel):
+    """What of the applicant's record is stored with the case. Show it before you ask for consent."""
+
+
 @describes(ChoiceView)
 class DocumentChoice(BaseModel):
     """One way to provide a document without an upload."""
@@ -125,6 +130,13 @@ class ChosenDocuments(Body):
 class CheckedEvidence(Evidence):
     choices: list[DocumentChoice] | None = Field(default=None, description="only for a linked document")
     is_from_register: bool | None = Field(default=None, description="true if only a register was asked")
+    is_record: bool | None = Field(default=None, description="true for the applicant's own record in a register")
+    record: dict[str, Any] | None = Field(
+        default=None,
+        description="its stored copy, like `record` of an enquiry. Only the applicant at level 3, with the scope"
+        " `records`, and the department that decides get it",
+    )
+    is_withheld: bool | None = Field(default=None, description="true if it was provided, but you may not read it")
     is_taken_back: bool = Field(
         description="true if the certificate that it was taken from was revoked or replaced since then"
     )

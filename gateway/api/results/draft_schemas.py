@@ -28,6 +28,11 @@ class ProposedEntries(BaseModel):
     """What the result states for each member that the approval's `result` leaves out."""
 
 
+@describes(result_drafts.DraftBalance)
+class DraftBalance(BaseModel):
+    """The balance in the applicant's record, in yuan."""
+
+
 @describes(result_drafts.DraftAccount)
 class DraftAccount(BaseModel): ...
 

@@ -8,7 +8,12 @@ from starlette.datastructures import FormData
 from starlette.responses import Response
 
 from chassis.domain.responses.case_file import CaseFile
-from chassis.domain.responses.result_drafts import ANSWER_ABOUT_OTHER, ANSWER_AT_COUNTER
+from chassis.domain.responses.result_drafts import (
+    ABOVE_BALANCE,
+    ANSWER_ABOUT_OTHER,
+    ANSWER_AT_COUNTER,
+    BALANCE_UNCHECKED,
+)
 from gateway.i18n import Catalogue
 from gateway.pages.cases import licence_warnings
 from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, render_confirmation
@@ -50,6 +55,8 @@ from onehall.contracts.errors import InvalidInput
 _FIELD: Final = "_confirmed"
 _TEXTS: Final = {
     ANSWER_ABOUT_OTHER: "answer.about-other",
+    ABOVE_BALANCE: "balance.above",
+    BALANCE_UNCHECKED: "balance.unchecked",
     ANSWER_AT_COUNTER: "answer.at-counter",
     UNVERIFIED: "filed-by.confirm-risk",
     NOT_RECORDED: "filed-by.confirm-not-recorded",

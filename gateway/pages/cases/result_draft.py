@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from decimal import Decimal
 from typing import Any, Final
 
 from starlette.datastructures import FormData
@@ -66,6 +67,7 @@ class ShownDraft:
     hidden_fields: list[tuple[str, str]]
     may_request_account: bool
     withholding: withholding.Question | None
+    balance: str = ""
     max_line: int = MAX_LINE
 
 
@@ -96,6 +98,7 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
     return ShownDraft(
         withholding=withholding.OF_DRAFT.ask(file, posted, translate, errors.get("withholding", "")),
         sent=draft,
+        balance=f"{Decimal(draft['balance']['amount']):,.2f}" if "balance" in draft else "",
         rows=_list_rows(draft, before, _build_value_fields(draft, inputs, errors, translate), translate),
         granted=_add_differences(draft, granted, before, translate),
         annex=describe_annex(draft, translate),

@@ -17,7 +17,7 @@ from chassis.domain.responses.cases import HistoryEntry
 from chassis.domain.responses.documents import ChoiceView, DocumentsView, Way
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
-from gateway.pages.documents import evidence_comparison
+from gateway.pages.documents import evidence_comparison, records
 from gateway.pages.documents.attachments import HANDED_IN, OPEN
 from gateway.pages.forms.fields import as_posted
 from gateway.rpc.methods import cases
@@ -78,6 +78,8 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
     for evidence in file["evidence"]:
         # the case was reopened, so the document can be requested again
         status = "wanted" if evidence["status"] == "ended" and is_open else evidence["status"]
+        if evidence.get("is_record"):
+            status = "unchecked" if status == "wanted" else status
         if status in ("wanted", "ended") and not (is_own and is_open):
             continue
         if status == "wanted" and "choices" in evidence and evidence["document"] not in needed:
@@ -97,6 +99,7 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
                 "is_taken_back": evidence["is_taken_back"],
                 "reason": evidence["reason"],
                 "is_lost": evidence["is_lost"],
+                "record": records.describe_copy(evidence, page.translate),
                 "says": contents_of(evidence, item, page.translate, masked=is_own),
                 "check": evidence_comparison.described(evidence, item, page.translate, masked=is_own),
                 "is_holder_uncompared": evidence.get("is_holder_uncompared", False) and not is_own,
@@ -131,16 +134,19 @@ def describe_choices(choices: Iterable[ChoiceView], item: Mapping[str, Any], tra
             way=choice["way"],
             is_best=choice["is_best"],
             label=translate(f"offer.by-{choice['way']}"),
-            detail=translate(
-                f"offer.from-{choice['way']}",
-                document=translate.pick(choice["paper_name"]),
-                source=source_of(choice, translate),
-                number=choice["id"],
-            ),
+            detail=_describe_detail(choice, translate),
             facts=contents_of({**choice, "document": ""}, item, translate, masked=True),
         )
         for choice in choices
     ]
+
+
+def _describe_detail(choice: ChoiceView, translate: Catalogue) -> str:
+    document = translate.pick(choice["paper_name"])
+    source = source_of(choice, translate)
+    if "record" in choice:
+        return records.describe_terms(choice["record"], document, source, translate)
+    return translate(f"offer.from-{choice['way']}", document=document, source=source, number=choice["id"])
 
 
 def left_to_applicant(file: CaseFile) -> set[str]:

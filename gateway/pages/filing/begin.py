@@ -59,7 +59,7 @@ async def show_start(page: ThisPage, code: str) -> Response:
         )
     if start.hindrances or start.item.get("fetched"):
         return _show(page, start)
-    return show_first(page, start.item, start.known, start.existing)
+    return show_first(page, start.item, start.known, start.existing, start.record_offers)
 
 
 async def _start(page: Page, code: str, posted: Mapping[str, Any] | None = None) -> Start:

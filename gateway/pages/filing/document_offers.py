@@ -15,6 +15,7 @@ from starlette.datastructures import FormData
 from chassis.domain.responses.documents import BY_UPLOAD, OfferView
 from chassis.domain.responses.drafts import DraftFile
 from gateway.pages.documents.evidence import ShownChoice, contents_of, describe_choices, source_of
+from gateway.pages.documents.records import ShownRecord, describe_copy
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.page import Page, text_in
@@ -37,6 +38,7 @@ class Spared:
     reason: str
     facts: list[tuple[str, str]] = field(default_factory=list)
     undo: str = ""
+    record: ShownRecord | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +49,8 @@ class Offered:
     name: str
     status: str
     choices: list[ShownChoice]
+    is_extra: bool = False
+    """It is a record that replaces no upload."""
 
     @property
     def best(self) -> ShownChoice | None:
@@ -108,12 +112,16 @@ def describe_offers(page: Page, found: DraftFile, errors: Mapping[str, str] | No
                 choices = [choice for choice in choices if choice.way == "certificate"]
             status = (offer["evidence"] or {}).get("status", "")
             if choices or status:
-                shown.offered[document.code] = Offered(document.code, name, status, choices)
+                is_extra = document.source != "applicant"
+                shown.offered[document.code] = Offered(document.code, name, status, choices, is_extra)
     return shown
 
 
 def _describe_settled(page: Page, item: Mapping[str, Any], name: str, offer: OfferView) -> Spared:
     evidence = offer["evidence"] or {}
+    if record := describe_copy(evidence, page.translate):
+        reason = page.translate("record-copy.settled", source=source_of(evidence, page.translate))
+        return Spared(offer["document"], name, reason, undo=f"{offer['document']}:{BY_UPLOAD}", record=record)
     facts = contents_of(evidence, item, page.translate, masked=True)
     if evidence["valid_until"]:
         facts.append((page.translate("offer.valid-until"), page.translate.day(evidence["valid_until"])))

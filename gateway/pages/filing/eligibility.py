@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
+from chassis.domain.responses.documents import OfferView
 from chassis.domain.responses.drafts import DraftRow
 from gateway.pages.forms import for_whom
 from gateway.pages.forms.fields import Field, build_field
@@ -43,6 +44,8 @@ class Start:
     """What the person has of this service already: open applications and valid results."""
     has_id_number: bool = False
     """Whether the account has a confirmed ID number. Without it, registers return nothing."""
+    record_offers: tuple[OfferView, ...] = ()
+    """The person's records that can fill in answers."""
 
     @property
     def faults(self) -> list[tuple[str, str]]:
@@ -81,6 +84,7 @@ async def get_start(page: Page, code: str, posted: Mapping[str, Any] | None = No
         existing=tuple(found["existing"]),
         has_id_number=any(kind == ID_NUMBER for kind, _ in (account or {}).get("documents", ())),
         known=found["known"],
+        record_offers=tuple(found.get("record_offers", ())),
     )
 
 

@@ -10,9 +10,11 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import for_whom as for_whom_fields
+from chassis.domain.responses.documents import OfferView
 from chassis.domain.responses.drafts import DraftFile, SavedDraft
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.autosave import BEFORE_DRAFT, earlier_version_in, item_of, revision_in, save_draft
+from gateway.pages.filing.document_offers import OFFER, choose_documents
 from gateway.pages.filing.draft_context import (
     ALL,
     IMPORTED,
@@ -23,6 +25,7 @@ from gateway.pages.filing.draft_context import (
     origin_query,
     url_after_row_button,
 )
+from gateway.pages.filing.record_prefill import list_prefill_offers
 from gateway.pages.forms import for_whom
 from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
 from gateway.pages.forms.repeating_groups import (
@@ -70,7 +73,11 @@ async def show_questions(page: ThisPage, draft: str, group: str) -> Response:
 
 
 def show_first(
-    page: Page, item: dict[str, Any], known: dict[str, Any], existing: Sequence[dict[str, Any]] = ()
+    page: Page,
+    item: dict[str, Any],
+    known: dict[str, Any],
+    existing: Sequence[dict[str, Any]] = (),
+    offers: Sequence[OfferView] = (),
 ) -> Response:
     """Show the first questions before there is a draft, so that people who only look around leave no data.
 
@@ -83,7 +90,7 @@ def show_first(
     opened.found["existing"] = existing
     group = opened.steps[0].rpartition("/")[2]
     form = opened.page_of(group, opened.form)
-    return _page(opened, group, form.without_gaps(), is_first=True)
+    return _page(opened, group, form.without_gaps(), is_first=True, offers=offers)
 
 
 async def save_first(page: Page, item: str, draft: str, posted: FormData) -> Response:
@@ -145,6 +152,8 @@ async def _save(page: Page, draft: str, group: str, posted: FormData, base: int)
         return RedirectResponse(f"{draft_url(page, draft)}?saved=1", 303)
     if (row := pressed_row(posted, item)) and not saved["conflicts"]:
         return RedirectResponse(url_after_row_button(draft_url(page, draft), f"questions/{group}", row, posted), 303)
+    if OFFER in posted and not saved["conflicts"]:
+        return await _fetch_record(page, draft, group, posted)
     opened = await open_draft(page, draft)
     if "-" in group and (left := await _leave_row(opened, group, changes, posted)):
         return left
@@ -155,6 +164,14 @@ async def _save(page: Page, draft: str, group: str, posted: FormData, base: int)
     if BACK in posted:
         return RedirectResponse(_before(opened, group), 303)
     return await _go_on(opened, group, posted)
+
+
+async def _fetch_record(page: Page, draft: str, group: str, posted: FormData) -> Response:
+    if error := await choose_documents(page, draft, posted):
+        opened = await open_draft(page, draft)
+        form = opened.page_of(group, opened.shown_form).without_gaps()
+        return _page(opened, group, form, status=422, message=error)
+    return RedirectResponse(f"{draft_url(page, draft)}/questions/{group}", 303)
 
 
 async def _leave_row(opened: DraftContext, row: str, changes: dict[str, Any], posted: FormData) -> Response | None:
@@ -210,7 +227,12 @@ def _page(
     is_first: bool = False,
     is_gone: bool = False,
     message: str = "",
+    offers: Sequence[OfferView] = (),
 ) -> Response:
+    """`offers` are for a page without a draft."""
+    if "documents" in opened.found:
+        offers = opened.found["documents"].get("offers", ())
+    fields = (field for section in form.sections for field in section.fields)
     page, item, draft = opened.page, opened.item, opened.draft
     url = f"{opened.address}/questions/{group}{origin_query(page.request.query_params.get(ORIGIN))}"
     next_row = new_row_key(group_of(group))
@@ -237,6 +259,7 @@ def _page(
         existing=opened.found.get("existing", ()),
         is_gone=is_gone,
         error_text=message,
+        record_offers=list_prefill_offers(page, item, offers, fields),
     )
 
 

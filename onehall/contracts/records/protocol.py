@@ -16,6 +16,8 @@ from onehall.contracts.records.record_type import Field, RecordType
 
 PATH: Final = "/v1/records"
 SCOPE: Final = "records"
+APPLICATION: Final = "application"
+"""The purpose of a record that joins a case. Only registers that an operator has enabled get it."""
 MAX_BYTES: Final = 262_144
 MAX_ROWS: Final = 600
 TIMEOUT_SECONDS: Final = 10.0
@@ -67,7 +69,7 @@ class RecordRequest:
     holder: Holder
     period: Period | None
     purpose: str
-    """`own-request`, `counter`, or `check` for a test."""
+    """`own-request`, `counter`, `application`, or `check` for a test."""
 
     def to_body(self) -> dict[str, Any]:
         period = asdict(self.period) if self.period else None

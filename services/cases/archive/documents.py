@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.case_record import Declaration, Document, Evidence, Field, FileOrigin, Origin
+from chassis.domain.responses.records import Record
 from chassis.util.timestamps import time_view
 from onehall.contracts.questions import conditional_documents
 from services.cases.archive.inventory import Inventory
@@ -19,7 +20,7 @@ from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.confirmations import store as confirmations
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.declarations.domain import DECLARATION_TEXTS
-from services.cases.documents.evidence import form_comparison
+from services.cases.documents.evidence import form_comparison, reading
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.domain import USED
 from services.cases.documents.evidence.views import evidence_view
@@ -38,6 +39,8 @@ _ORIGINS: Final[dict[Category, Origin]] = {
     Category.WAIVED: "waived",
     Category.ABSENT: "stated-absent",
 }
+_AS_OF: Final = {"zh-Hans": "数据截至", "zh-Hant": "資料截至", "en": "As of"}
+_AREA: Final = {"zh-Hans": "覆盖范围", "zh-Hant": "涵蓋範圍", "en": "Covers"}
 _CODES_IN_PART: Final = text("SELECT code, code_in_part(:number, code) AS own FROM unnest(:codes) AS code")
 
 
@@ -185,7 +188,25 @@ def _load_used_evidence(tx: Transaction, case: Case, inventory: Inventory) -> di
             "fields": [_field(name, value, view["labels"].get(name, {})) for name, value in content.fields.items()],
             "explanation": explanations.get(evidence.id),
         }
+        if content.record and reading.can_read_as_department(tx.actor, case):
+            by_document[evidence.document]["fields"] = _list_record_fields(content.record)
     return by_document
+
+
+def _list_record_fields(record: Record) -> list[Field]:
+    """Each row is one more field, because archives validate a package against the released schema."""
+    fields = [_field("as_of", record["as_of"], {"title": _AS_OF}), _field("area", record["area"], {"title": _AREA})]
+    for entry in record["fields"]:
+        labels = {"title": entry["title"], "values": entry["labels"]}
+        if entry["value"] is not None:
+            fields.append(_field(entry["name"], entry["value"], labels))
+    for number, row in enumerate(record["rows"], 1):
+        cells = []
+        for column, value in zip(record["columns"], row, strict=True):
+            if value is not None:
+                cells.append(f"{column['title']['zh-Hans']} {column['labels'].get(value, {}).get('zh-Hans', value)}")
+        fields.append(_field(f"row_{number}", "，".join(cells), {"title": record["rows_title"]}))
+    return fields
 
 
 def _field(name: str, value: Any, labels: Mapping[str, Any]) -> Field:

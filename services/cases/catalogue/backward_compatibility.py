@@ -39,7 +39,11 @@ class NewKeys:
 
 
 NEW_KEYS: Final[dict[str, NewKeys]] = {
-    "1.0.0": NewKeys(of_item=("result.once_per", "result.benefit"), of_question=("x-replaced-by",))
+    "1.0.0": NewKeys(
+        of_item=("result.once_per", "result.benefit", "documents.record"),
+        of_question=("x-replaced-by",),
+        type_prefixes=("cn-record-",),
+    )
 }
 """The keys that the previous release cannot handle, by the release that has brought them."""
 

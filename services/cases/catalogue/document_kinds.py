@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 from typing import Any, Final, Literal
@@ -38,6 +38,8 @@ class DocumentType:
     is_usually_printed: bool = True
     states: tuple[str, ...] = ()
     """The standard questions that its licence states besides who holds it."""
+    record: Mapping[str, Any] | None = field(default=None, compare=False)
+    """What of a register's record stands for it (`record_rules`). Such a type is no licence."""
 
     @property
     def can_be_printed(self) -> bool:
@@ -71,6 +73,7 @@ def shipped_types() -> Mapping[str, DocumentType]:
             is_printed=kind.get("printed", True),
             is_usually_printed=kind.get("usually_printed", True),
             states=tuple(kind.get("states", ())),
+            record=kind.get("record"),
         )
         for code, kind in yaml_files.read_shipped(_FILE).items()
         if "held_by" in kind

@@ -83,7 +83,9 @@ def _read_entry(path: Path) -> LibraryEntry:
     written = dict(yaml_files.read_shipped(path))
     standard = defaults()["more_of_applicant"]
     asks = {name: standard.get(name, {}) | question for name, question in written.pop("asks").items()}
-    form = ReadyForm(path.stem, written.pop("name"), written.pop("section"), asks, written.pop("result"))
+    form = ReadyForm(
+        path.stem, written.pop("name"), written.pop("section"), asks, written.pop("result"), written.pop("record", {})
+    )
     return LibraryEntry(form, **written)
 
 

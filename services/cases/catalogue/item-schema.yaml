@@ -181,6 +181,18 @@ properties:
           maxProperties: 30
           propertyNames: {pattern: "^[a-z][a-z0-9_]{0,39}$"}
           additionalProperties: {type: string}
+        # the applicant's own record in a register stands for it (docs/editors/records.md): its type, the fields and the
+        # months of rows that are stored, question -> the field that prefills it, and the field that limits a payment
+        record:
+          type: object
+          additionalProperties: false
+          required: [type, fields]
+          properties:
+            type: {type: string, pattern: "^[a-z][a-z0-9-]{0,63}$"}
+            fields: {type: array, minItems: 1, maxItems: 30, uniqueItems: true, items: {type: string, maxLength: 64}}
+            months: {type: integer, minimum: 1, maximum: 120}
+            fills: {type: object, maxProperties: 30, additionalProperties: {type: string}}
+            balance: {type: string}
         # working days that the source has to answer; three unless it says so
         answer_days: {type: integer, minimum: 1, maximum: 30}
         # what its files may be (onehall/contracts/files.py), pdf, jpeg and png unless it says so; and how many

@@ -16,6 +16,7 @@
 #   printed    `false` if only its authority makes it: OneHall then issues the decision, and never the document
 #   usually_printed  `false` if a register or a national system makes it: a family then prints it only if the city says so
 #   states     what its licence states besides who holds it, as questions of `more_of_applicant` (source/defaults.yaml)
+#   record     what of a register's record stands for it, as in a document's `record` (item-schema.yaml)
 #
 # New codes begin with `cn-`, so that they cannot collide with the `papers` and results of a city's items.
 resident-identity-card:
@@ -384,6 +385,24 @@ cn-construction-permit:
   issuer: {zh-Hans: 住房和城乡建设部门, zh-Hant: 住房和城鄉建設部門, en: The housing and construction office}
   held_by: either
   several: true
+cn-record-provident-fund:
+  name: {zh-Hans: 住房公积金缴存记录, zh-Hant: 住房公積金繳存記錄, en: Housing fund record}
+  issuer: {zh-Hans: 住房公积金管理中心, zh-Hant: 住房公積金管理中心, en: The housing fund centre}
+  held_by: person
+  spellings: [住房公积金缴存证明, 公积金缴存证明, 公积金缴存记录, 住房公积金缴存明细, 公积金缴存明细]
+  record: {type: provident-fund, fields: [account, status, employer, balance, paid_until], months: 12}
+cn-record-social-insurance:
+  name: {zh-Hans: 社保参保缴费记录, zh-Hant: 社保參保繳費記錄, en: Social insurance record}
+  issuer: {zh-Hans: 社会保险经办机构, zh-Hant: 社會保險經辦機構, en: The social insurance office}
+  held_by: person
+  spellings: [社会保险参保证明, 社会保险缴费证明, 社会保险缴费记录, 社会保险缴纳证明, 社保参保证明, 社保缴费证明, 社保缴费记录, 社保缴纳证明, 社保证明]
+  record: {type: social-insurance, fields: [status, employer, insured_since], months: 24}
+cn-record-medical-insurance:
+  name: {zh-Hans: 医保参保记录, zh-Hant: 醫保參保記錄, en: Medical insurance record}
+  issuer: {zh-Hans: 医疗保障部门, zh-Hant: 醫療保障部門, en: The medical insurance office}
+  held_by: person
+  spellings: [基本医疗保险参保证明, 医疗保险参保证明, 医保参保证明]
+  record: {type: medical-insurance, fields: [personal_number]}
 cn-mining-licence:
   name: {zh-Hans: 采矿许可证, zh-Hant: 採礦許可證, en: Mining licence}
   renew_before: {count: 30, unit: calendar} # 矿产资源开采登记管理办法 (2014), article 7

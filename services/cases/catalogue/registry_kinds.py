@@ -9,6 +9,7 @@ from onehall.contracts.questions.form import BUSINESS_LICENCE, ID_CARD
 from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, Kind, all_kinds
 from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.record_rules import TYPE_PREFIX
 from services.cases.catalogue.result_fields import stated_in
 from services.cases.rules.answer_validation import DOCUMENT, NOT_AFTER, standalone
 
@@ -60,12 +61,12 @@ def results_in(catalogue: Catalogue) -> list[str]:
 def is_single(document_type: str) -> bool:
     """A register responds with one document, so it is not asked for a type of which a holder may have several."""
     known = shipped_types().get(document_type)
-    return known is not None and not known.several
+    return known is not None and not known.several and not known.record
 
 
 def list_holder_keys(document_type: str) -> set[str]:
     """Return the holder's numbers by which alone a linked type is found. What an account proves is not fetched."""
-    if document_type in (ID_CARD, BUSINESS_LICENCE):
+    if document_type in (ID_CARD, BUSINESS_LICENCE) or document_type.startswith(TYPE_PREFIX):
         return set()
     if known := shipped_types().get(document_type):
         return _HOLDER_KEYS.get(known.held_by, set())

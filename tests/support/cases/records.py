@@ -54,7 +54,7 @@ class RecordDriver(Driver):
         self.now += timedelta(**time)
 
     def make_worker(self, secret=SECRET):
-        return RecordWorker(self.database, self.ciphers.enquiries, {"social": secret, "fund": secret}, lambda: self.now)
+        return RecordWorker(self.database, self.ciphers, {"social": secret, "fund": secret}, lambda: self.now)
 
     def send(self, secret=SECRET):
         async def run():

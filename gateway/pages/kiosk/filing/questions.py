@@ -13,7 +13,9 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.responses.drafts import DraftFile
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.autosave import item_of, save_draft
+from gateway.pages.filing.document_offers import OFFER, choose_documents
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
+from gateway.pages.filing.record_prefill import list_prefill_offers
 from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Choice, Field
 from gateway.pages.forms.repeating_groups import changes_in, group_of, pressed_row, row_of, with_changes, with_lists
@@ -107,6 +109,7 @@ def show(
         # a search that has found something is no mistake
         field = replace(field, control="text", fault="" if proposed and is_search(field) else field.fault)
     registers = [each for each in found.get("registers", ()) if field.name in each["filled"]] if found else []
+    offers = found["documents"].get("offers", ()) if found else ()
     return page.render(
         "kiosk/question.html",
         status=status,
@@ -120,6 +123,7 @@ def show(
         existing=found.get("existing", ()) if found else existing,
         draft=found.get("draft") if found else None,
         registers=[each for each in registers if each["status"] != "used"],
+        record_offers=list_prefill_offers(page, item, offers, [field]),
     )
 
 
@@ -152,6 +156,8 @@ async def save_answer(page: ThisPage, draft: str, group: str) -> Response:
     name = name_in(group, item)
     if Form.of(item).question(name) is None:
         raise NotFound("question", name)
+    if OFFER in posted:
+        return await _fetch_record(page, draft, name, posted)
     changes = changes_in(posted, item, [name])
     if changes.get(name) is None and KEPT in posted:
         return RedirectResponse(draft_url(page, draft) + (f"/questions/{group_of(name)}" if row_of(name) else ""), 303)
@@ -169,6 +175,15 @@ async def save_answer(page: ThisPage, draft: str, group: str) -> Response:
     if field and field.fault:
         return _show(page, opened, field, 409 if saved["conflicts"] else 422)
     return _go_on_in_row(opened, name) if row_of(name) else RedirectResponse(opened.address, 303)
+
+
+async def _fetch_record(page: Page, draft: str, name: str, posted: FormData) -> Response:
+    """Show the same question again, so that the person sees what was filled in."""
+    error = await choose_documents(page, draft, posted)
+    opened = await open_draft(page, draft)
+    if error and (field := field_named(opened.form, name)):
+        return _show(page, opened, replace(field, fault=error), 422)
+    return RedirectResponse(opened.question_at(name), 303)
 
 
 def _go_on_in_row(opened: DraftContext, key: str) -> Response:

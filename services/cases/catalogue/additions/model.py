@@ -22,6 +22,8 @@ class ReadyForm:
     asks: dict[str, dict[str, Any]]
     result: dict[str, Any]
     """As in a source: `name`, `name_is_title`, `fields`, `labels`, `asks`, `concerns`, `once_per` and `benefit`."""
+    record: dict[str, Any] = field(default_factory=dict)
+    """The register's record that it uses, as in a document's `record`."""
 
     def select_questions(self, omitted: Collection[str]) -> dict[str, dict[str, Any]]:
         """A question is left out together with the one on which it depends."""

@@ -164,6 +164,11 @@ class Links:
         return {**shipped_types(), **self.own_types}
 
     @cached_property
+    def licence_types(self) -> Mapping[str, DocumentType]:
+        """The types that a service can issue."""
+        return {code: known for code, known in self.types.items() if not known.record}
+
+    @cached_property
     def relatives(self) -> Mapping[str, ResultLink]:
         """One confirmed link of each type, whose terms are proposed for the rest of its family."""
         return {link.type: link for link in self.results.values()}

@@ -13,8 +13,10 @@ from onehall.contracts.files import PICTURES
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, Source
 from services.cases.catalogue.additions.model import ADDED_PHOTO, NO_ADDITIONS, Additions, ReadyForm
+from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.links.model import Links
 from services.cases.catalogue.no_situation import EXPLANATION, NO_SITUATION_CODE, lacks_no_situation
+from services.cases.catalogue.record_rules import TYPE_PREFIX
 from services.cases.catalogue.source.document_compiler import in_long_form
 from services.cases.catalogue.source.paper_form_compiler import MergedForms, find_refusal, list_situations
 from services.cases.catalogue.source.question_compiler import STATED_FACTS, defaults, list_holder, list_sections
@@ -98,12 +100,33 @@ class _Merger:
         for key in form.result.keys() & {"name", "concerns"}:
             result.setdefault(key, form.result[key])
         self._add_rows(form)
+        if form.record and self._has_room and self._source.get("audience") != "organisation":
+            self._add_record(form.record, asks)
         added = self._add_section(form.section, asks)
         for name in asks.keys() & added:
             if counted := asks[name].get("counts_once"):
                 rule = {"answers": [f"{name}.{counted['column']}"], "shared_as": counted["shared_as"]}
                 self._source["counts_once"] = [*self._source.get("counts_once", ()), rule]
         return added
+
+    def _add_record(self, record: Mapping[str, Any], asks: Questions) -> None:
+        """It is asked of nobody. If a material is linked to the same record, the compiler joins the two."""
+        code = TYPE_PREFIX + record["type"]
+        if code in self._documents:
+            return
+        rule = {key: value for key, value in record.items() if key != "fills"}
+        # a question of the source's own may mean something else, although it has the same name
+        own = {name for _, section in list_sections(self._source) for name in section}
+        if fills := {name: field for name, field in record.get("fills", {}).items() if name in asks.keys() - own}:
+            rule["fills"] = fills
+        self._forms.documents[code] = {
+            "name": shipped_types()[code].name,
+            "optional": True,
+            "source": "department",
+            "proofs": [code],
+            "holder": "applicant",
+            "record": rule,
+        }
 
     def _add_rows(self, form: ReadyForm) -> None:
         result = self._result

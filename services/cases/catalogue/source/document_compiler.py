@@ -11,6 +11,7 @@ from chassis.domain import document_name_detection
 from onehall.contracts.questions.form import ID_CARD
 from services.cases.catalogue.links.model import Link, Links, ServiceContext
 from services.cases.catalogue.source.question_compiler import compile_condition
+from services.cases.catalogue.source.record_compiler import add_records
 from services.cases.catalogue.source.translations import in_all_languages
 
 _OWN_ID: Final = Link((ID_CARD,), "applicant")
@@ -49,7 +50,7 @@ def compile_documents(
             if kind in links.own_types:
                 papers[kind] = {"name": links.own_types[kind].name}
         documents.append(document)
-    return documents, papers
+    return add_records(documents, links), papers
 
 
 def in_long_form(written: str | Mapping[str, Any]) -> dict[str, Any]:

@@ -30,6 +30,7 @@ from services.cases.catalogue.document_kinds import shipped
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.no_situation import NONE_OF_THESE
+from services.cases.catalogue.record_rules import list_rules
 from services.cases.catalogue.registry_kinds import list_holder_keys
 from services.cases.catalogue.result_fields import list_inputs, stated_in
 from services.cases.catalogue.stakes import Stake, find_stake
@@ -42,6 +43,7 @@ NEVER_APPROVES: Final = (
     "automatic-holder",
     "automatic-other-holder",
     "automatic-concerns",
+    "automatic-balance",
     "automatic-unread-licence",
     "automatic-unprovable",
     "automatic-seen",
@@ -73,6 +75,7 @@ def list_obstacles(item: ServiceItem, rule: Automatic) -> list[str]:
         "effect": not _is_effect_said(item),
         "other-holder": stake is Stake.LICENSES and _states_only_others(item),
         "concerns": stake is Stake.PAYS and item.result is not None and item.result.concerns == "other",
+        "balance": any(record.balance for record in list_rules(item.description).values()),
         "holder": not _asks_for_holder(item, stake),
     }
     return [obstacle for obstacle, applies in found.items() if applies]

@@ -125,6 +125,17 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "事項沒有材料 {document}",
         "the item has no document {document}",
     ),
+    "record-holder": (
+        "只能调取申请人本人的记录。请写 holder: applicant，并去掉 keys 和 for_each",
+        "只能調取申請人本人的記錄。請寫 holder: applicant，並去掉 keys 和 for_each",
+        "only the applicant's own record is fetched. Write holder: applicant, and remove keys and for_each",
+    ),
+    "record-field": ("请把 {field} 加入 fields", "請把 {field} 加入 fields", "add {field} to fields"),
+    "record-fills": (
+        "记录只能预填文字和日期，不能预填金额。请去掉 {field}",
+        "記錄只能預填文字和日期，不能預填金額。請去掉 {field}",
+        "a record prefills only texts and dates, and never an amount. Remove {field}",
+    ),
     "evidence-field": (
         "这种证明没有 {field} 这一项",
         "這種證明沒有 {field} 這一項",
@@ -230,6 +241,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "自动审批要能核对申请人、查到以往的办件。请在表单中询问证件号码或统一社会信用代码，或取消自动审批",
         "自動審批要能核對申請人、查到以往的辦件。請在表單中詢問證件號碼或統一社會信用代碼，或取消自動審批",
         "applicants are known by the ID number or credit code; ask for it, or switch automatic approval off",
+    ),
+    "automatic-balance": (
+        "给付金额须由审批人员对照账户余额核定。请取消自动审批",
+        "給付金額須由審批人員對照帳戶餘額核定。請取消自動審批",
+        "an officer must compare this payment with the balance. Switch automatic approval off",
     ),
     "automatic-concerns": (
         "这项给付涉及他人，须由审批人员确认是谁。请取消自动审批，或改为只涉及申请表中的人",

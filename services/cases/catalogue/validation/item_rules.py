@@ -30,6 +30,7 @@ from services.cases.catalogue.result_fields import (
 from services.cases.catalogue.validation import (
     fetched_documents,
     question_rules,
+    record_documents,
     redundant_questions,
     result_rules,
     schema_errors,
@@ -134,6 +135,7 @@ def _errors_of_documents(description: dict[str, Any]) -> Iterator[tuple[str, Loc
         if document.get("may_be_declared") and not description.get("commitment", {}).get("open"):
             yield f"$.documents[{index}].may_be_declared", localize("declared-closed")
         yield from fetched_documents.errors_of(document, description, f"$.documents[{index}]")
+        yield from record_documents.errors_of(document, description, f"$.documents[{index}]")
         if document.get("filled_online"):
             yield from _errors_of_online_form(Document.of(document), description, f"$.documents[{index}]")
 

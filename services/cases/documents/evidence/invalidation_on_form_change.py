@@ -15,6 +15,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import domain, store
 from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.form_comparison import save_check
+from services.cases.documents.evidence.record_documents import list_record_documents
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.evidence.source_requests_and_history import take_back
 from services.cases.rules.workflow.case import Case
@@ -68,6 +69,7 @@ def follow_form(tx: Transaction, item: ServiceItem, case: Case, form: Mapping[st
     Return the documents whose consent has ended by this, each with the reason. The case must be locked.
     """
     sources, ended, previous_form = sources_of(item.description, tx.catalogue), {}, None
+    sources |= {code: document.source for code, document in list_record_documents(item.description).items()}
     for evidence, content in store.list_of_case(tx.session, tx.ciphers.evidence, case.number) if sources else ():
         source = sources.get(evidence.document)
         is_over = is_outdated(source, form, content)

@@ -11,10 +11,12 @@ from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import joint_code
+from services.cases.catalogue.record_rules import list_rules
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence.choices import list_provided, load_providers
 from services.cases.documents.evidence.domain import Source
 from services.cases.documents.evidence.source_lookup import list_linked_sources
+from services.cases.documents.records.registers import load_sources
 
 _KEYS_BY_AUDIENCE: Final = {"individual": [ID_NUMBER], "organisation": [CREDIT_CODE]}
 
@@ -60,6 +62,11 @@ def list_spared(tx: Transaction, item: ServiceItem) -> dict[str, Way]:
             spared[code] = provided[0].way
         elif linked.source.is_issued_here:
             spared[code] = "certificate"
+    rules = list_rules(item.description) if item.is_online else {}
+    registers = load_sources(tx.session) if rules else {}
+    for code, rule in rules.items():
+        if rule.type in registers and registers[rule.type].for_applications:
+            spared[code] = "register"
     return spared
 
 

@@ -25,6 +25,7 @@ from services.cases.documents.evidence import (
     form_comparison,
     invalidation_on_form_change,
     joint_sharing,
+    record_documents,
     source_answers,
     store,
     views,
@@ -76,8 +77,9 @@ def evidence_of(
     """
     item = tx.item(case.item, case.item_version)
     sources = sources_of(item.description, tx.catalogue)
+    records = record_documents.list_of_case(tx, case, form, purpose)
     if not sources:
-        return []
+        return records
     is_own = states.CITIZEN in roles.roles_of(tx.actor, case)
     is_open = case.status in states.OPEN
     there = {
@@ -134,7 +136,7 @@ def evidence_of(
     has_certificate = any(choice.certificate for found in choices.values() for choice in found)
     if has_certificate or any(each["fields"] or each["reason"] or each["check"]["reason"] for each in shown):
         access_log.log_access(tx, case, access.EVIDENCE, purpose)
-    return shown
+    return records + shown
 
 
 def _find_choices(

@@ -63,6 +63,9 @@ def list_linked_types(document: Document) -> list[str]:
     is_of_row = document.for_each or "--" in document.code
     if document.holder != "applicant" or document.source != "applicant" or document.keys or is_of_row:
         return []
+    if "record" in document.described:
+        # see `record_documents`
+        return []
     return [code for code in document.proofs if code != ID_CARD]
 
 

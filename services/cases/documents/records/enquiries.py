@@ -15,8 +15,9 @@ from chassis.util.timestamps import time_view
 from onehall.contracts.access import COUNTER, OWN_REQUEST
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.identity_documents import KINDS
-from onehall.contracts.records.protocol import Holder, Period, RecordRequest, is_month
+from onehall.contracts.records.protocol import APPLICATION, Holder, Period, RecordRequest, is_month
 from onehall.contracts.records.record_type import RecordType
+from services.cases.catalogue.record_rules import RecordRule
 from services.cases.core.draft_access import parse_id
 from services.cases.core.transaction import Transaction
 from services.cases.documents.records import access, counts, enquiry_store, views
@@ -63,17 +64,33 @@ def start_enquiry(tx: Transaction, keys: ResultKeys, code: str, period: object, 
     )
     if exceeded := rate_limits.take(tx.session, [keys.of_account(ACCOUNT_LIMIT, tx.actor.subject)], tx.now):
         raise too_many(exceeded)
+    return _describe(tx, OpenedEnquiry(_enqueue(tx, source, request), sources, None), district)
+
+
+def start_for_evidence(tx: Transaction, source: RecordSource, rule: RecordRule, holder: Holder, evidence: str) -> bool:
+    """Ask for what the rule names, for the evidence of a draft. Return False if the register is overloaded."""
+    period = None
+    if source.type.period_column is not None:
+        # the protocol needs a period even if no rows are stored
+        period = Period.ending(day_of(tx.now), min(max(rule.months, 1), source.type.max_months))
+    request = RecordRequest(rule.narrow(source.type), holder, period, APPLICATION)
+    return _enqueue(tx, source, request, evidence).status == "waiting"
+
+
+def _enqueue(
+    tx: Transaction, source: RecordSource, request: RecordRequest, evidence: str | None = None
+) -> StoredEnquiry:
     enquiry_id = str(uuid.uuid4())
-    about = (enquiry_id, source.register, code, views.describe_period(request.period))
+    about = (enquiry_id, source.register, source.type.code, views.describe_period(request.period))
     if refusal := _find_overload(tx, source):
         stored = StoredEnquiry(*about, "failed", tx.now, None)
         _count_failed(tx, source.register, refusal, 1)
     else:
-        access.note_reading(tx, enquiry_id)
+        access.note_reading(tx, evidence or enquiry_id)
         content = enquiry_store.encrypt(tx.ciphers.enquiries, enquiry_id, asdict(request))
         stored = StoredEnquiry(*about, "waiting", tx.now, content)
-    enquiry_store.add(tx.session, tx.actor, stored)
-    return _describe(tx, OpenedEnquiry(stored, sources, None), district)
+    enquiry_store.add(tx.session, tx.actor, stored, evidence)
+    return stored
 
 
 def get_enquiry(tx: Transaction, enquiry_id: str, district: str | None = None) -> Enquiry:
@@ -120,13 +137,19 @@ def _find_overload(tx: Transaction, source: RecordSource) -> str | None:
     return None
 
 
+def list_holders(account: Mapping[str, Any] | None) -> list[Holder]:
+    """Return the account's verified documents, the ID card first."""
+    if account is None:
+        return []
+    documents = dict(account["documents"])
+    return [Holder(kind, documents[kind], account["name"]) for kind in KINDS if kind in documents]
+
+
 def _require_holder(account: Mapping[str, Any] | None) -> Holder:
-    if account is not None:
-        documents = dict(account["documents"])
-        for kind in KINDS:
-            if kind in documents:
-                return Holder(kind, documents[kind], account["name"])
-    raise NotPermitted(access.ACTION, NO_DOCUMENT)
+    holders = list_holders(account)
+    if not holders:
+        raise NotPermitted(access.ACTION, NO_DOCUMENT)
+    return holders[0]
 
 
 def _read_period(record_type: RecordType, given: object, today: date) -> Period | None:

@@ -51,12 +51,17 @@ class ClaimedEnquiry:
     url: str
     client_id: str
     content: bytes = field(repr=False)
+    account: str
+    asked_at: datetime
+    evidence: str | None
+    """The evidence of a draft that gets the response. The enquiry itself then keeps none."""
 
 
 _ADD = text(
     """
-    INSERT INTO record_enquiries (id, account, client, clerk, registry, type, period, status, asked_at, content)
-    VALUES (:id, :account, :client, :clerk, :registry, :type, :period, :status, :asked_at, :content)
+    INSERT INTO record_enquiries
+        (id, account, client, clerk, registry, type, period, status, asked_at, content, evidence)
+    VALUES (:id, :account, :client, :clerk, :registry, :type, :period, :status, :asked_at, :content, :evidence)
     """
 )
 _FIND = text(
@@ -65,7 +70,7 @@ _FIND = text(
         EXISTS (SELECT FROM record_proofs WHERE record_proofs.id = record_enquiries.id)
     FROM record_enquiries
     WHERE id = :id AND account = :account AND client = :client AND clerk IS NOT DISTINCT FROM :clerk
-        AND asked_at > :since
+        AND asked_at > :since AND evidence IS NULL
     """
 )
 _COUNT_WAITING = text(
@@ -100,7 +105,7 @@ _CLAIM = text(
         WHERE name = ANY(:held) ORDER BY waiting.asked_at, waiting.id LIMIT :limit
     )
     UPDATE record_enquiries SET taken_until = :taken_until FROM due WHERE record_enquiries.id = due.id
-    RETURNING CAST(due.id AS text), registry, url, client_id, content
+    RETURNING CAST(due.id AS text), registry, url, client_id, content, account, asked_at, CAST(evidence AS text)
     """
 )
 _FINISH = text(
@@ -146,8 +151,9 @@ def decrypt_request(cipher: DataCipher, enquiry: ClaimedEnquiry) -> protocol.Rec
     )
 
 
-def add(session: Session, actor: Actor, enquiry: StoredEnquiry) -> None:
-    session.execute(_ADD, asdict(enquiry) | _identify(actor) | {"period": json.dumps(enquiry.period)})
+def add(session: Session, actor: Actor, enquiry: StoredEnquiry, evidence: str | None = None) -> None:
+    values = asdict(enquiry) | _identify(actor) | {"period": json.dumps(enquiry.period), "evidence": evidence}
+    session.execute(_ADD, values)
 
 
 def find(session: Session, actor: Actor, enquiry_id: str, now: datetime) -> StoredEnquiry | None:

@@ -34,6 +34,8 @@ class Connection:
     types: Sequence[str]
     max_requests: int = DEFAULT_REQUESTS
     region: str | None = None
+    for_applications: bool | None = None
+    """Whether it accepts the purpose `application`. None keeps what was said about these types of this owner."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,11 +49,12 @@ class RecordSource:
     max_requests: int
     at_counter: bool
     breaker: CircuitBreaker
+    for_applications: bool
 
 
 _SOURCES = text(
     """
-    SELECT name, owner, region, max_requests, at_counter, failures, rests_until, type,
+    SELECT name, owner, region, max_requests, at_counter, for_applications, failures, rests_until, type,
         (SELECT description FROM record_types WHERE code = type ORDER BY version DESC LIMIT 1) AS description
     FROM registries, unnest(registries.record_types) WITH ORDINALITY AS listed (type, position)
     WHERE ended_at IS NULL ORDER BY made_at, name, position
@@ -59,7 +62,7 @@ _SOURCES = text(
 )
 _SAVE = text(
     "UPDATE registries SET record_types = :types, max_requests = :max_requests, region = :region,"
-    " at_counter = :at_counter WHERE name = :name"
+    " at_counter = :at_counter, for_applications = :for_applications WHERE name = :name"
 )
 _SWITCH = text("UPDATE registries SET at_counter = :is_on WHERE name = :name")
 _LOCK = text("SELECT pg_advisory_xact_lock(hashtext('onehall.record-registers'))")
@@ -78,6 +81,7 @@ def load_sources(session: Session) -> dict[str, RecordSource]:
             max_requests=row.max_requests,
             at_counter=row.at_counter,
             breaker=CircuitBreaker(row.failures, row.rests_until),
+            for_applications=row.for_applications,
         )
     return found
 
@@ -99,6 +103,10 @@ def connect(
         session.execute(_DELETE_ENQUIRIES, {"name": name})
     # a department has allowed the counter only for the types that the register had then
     allowed = {code for code, source in connected.items() if source.at_counter and source.owner == connection.owner}
+    for_applications = connection.for_applications
+    if for_applications is None:
+        owned = [source for source in connected.values() if (source.register, source.owner) == (name, connection.owner)]
+        for_applications = {source.type.code for source in owned if source.for_applications} >= set(connection.types)
     sources.save_registry(session, registry, now)
     values = {
         "name": name,
@@ -106,6 +114,7 @@ def connect(
         "max_requests": connection.max_requests,
         "region": connection.region,
         "at_counter": allowed.issuperset(connection.types),
+        "for_applications": for_applications,
     }
     session.execute(_SAVE, values)
     if not connected:

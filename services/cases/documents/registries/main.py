@@ -43,7 +43,7 @@ async def run(database: Database, configuration: RegistrySettings) -> None:
     dependency_health.expect(*map(dependency_health.register, configuration.secret_of))
     kinds = KindLookup(database, catalogue)
     worker = RegistryWorker(database, ciphers.questions, configuration.secret_of, hand_on, kinds.find)
-    records = RecordWorker(database, ciphers.enquiries, configuration.secret_of)
+    records = RecordWorker(database, ciphers, configuration.secret_of)
     listener = Listener(database.url, "registry_questions", worker.wake)
     listener.add("record_enquiries", records.wake)
     listening = asyncio.create_task(listener.run())

@@ -11,15 +11,15 @@ from datetime import datetime
 from functools import partial
 from typing import Final
 
-from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Database, Session
-from chassis.domain.responses.records import EnquiryStatus
+from chassis.domain.responses.records import EnquiryStatus, Record
 from chassis.observability import dependency_health, tracing
 from chassis.runtime.delivery_worker import Clock, DeliveryWorker
 from chassis.util import clock
 from onehall.contracts.records import protocol
 from onehall.contracts.records.protocol import InvalidResponse, WrongHolder
-from services.cases.documents.records import counts, enquiry_store, registers, views
+from services.cases.core.encryption import Ciphers
+from services.cases.documents.records import counts, delivery, enquiry_store, registers, views
 from services.cases.documents.records.enquiry_store import ClaimedEnquiry
 from services.cases.documents.registries.adapter import HttpRegistry, NoAnswer, open_registry
 from services.cases.documents.registries.commands import save_breakers
@@ -41,16 +41,19 @@ class Attempt:
     content: bytes | None = field(default=None, repr=False)
     outage: NoAnswer | None = None
     milliseconds: int = 0
+    record: Record | None = field(default=None, repr=False)
+    """In place of `content`, if the enquiry is for evidence."""
 
 
 class RecordWorker(DeliveryWorker[ClaimedEnquiry, Attempt]):
     """`secrets` maps registers to our client secrets. Other registers are left to other processes."""
 
     def __init__(
-        self, database: Database, cipher: DataCipher, secrets: Mapping[str, str], now: Clock = clock.now
+        self, database: Database, ciphers: Ciphers, secrets: Mapping[str, str], now: Clock = clock.now
     ) -> None:
         super().__init__(database, MAX_IN_FLIGHT, now, turn_seconds=0)
-        self._cipher = cipher
+        self._cipher = ciphers.enquiries
+        self._evidence_cipher = ciphers.evidence
         self._secrets = secrets
         self._has_registers = False
         self._adapters: dict[tuple[str, str, str], HttpRegistry] = {}
@@ -102,11 +105,16 @@ class RecordWorker(DeliveryWorker[ClaimedEnquiry, Attempt]):
         if isinstance(response, str):
             return Attempt(response, response)
         record = views.describe_record(request, response)
+        if enquiry.evidence:
+            return Attempt("provided", "provided", record=record)
         return Attempt("provided", "provided", enquiry_store.encrypt(self._cipher, enquiry.id, record))
 
     def settle(
         self, session: Session, finished: Sequence[tuple[ClaimedEnquiry, Attempt]], now: datetime
     ) -> Callable[[], None]:
+        # drafts are locked first, as by a consent, and in one order
+        for enquiry, attempt in sorted(finished, key=lambda pair: pair[0].account):
+            delivery.deliver(session, self._evidence_cipher, enquiry, attempt.status, attempt.record, now)
         sums: dict[str, counts.Counts] = defaultdict(counts.Counts)
         outcomes = []
         for enquiry, attempt in finished:

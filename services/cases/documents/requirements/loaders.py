@@ -228,7 +228,8 @@ def _list_fetchable(item: Mapping[str, Any]) -> set[str]:
     return {
         document.code
         for document in list_documents(item)
-        if document.source == "applicant" and (document.keys or list_linked_types(document))
+        if "record" in document.described
+        or (document.source == "applicant" and (document.keys or list_linked_types(document)))
     }
 
 

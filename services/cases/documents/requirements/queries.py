@@ -6,6 +6,7 @@ from chassis.domain.responses.documents import DocumentsView
 from onehall.contracts import access as access_terms
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.files import ANSWER_PHOTO_RULES
+from services.cases.catalogue.record_rules import list_rules
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.joint_parts import store as joint_parts
@@ -52,5 +53,5 @@ def get_checklist(tx: Transaction, number: object, purpose: str | None = None) -
         item,
         history=cases.load_history(tx, case.number),
         files=attachments.list_of_case(tx.session, tx.ciphers.files, case.number) if found.has_files else [],
-        evidence=loaders.load_evidence(tx, case.number) if sources_of(item, tx.catalogue) else {},
+        evidence=loaders.load_evidence(tx, case.number) if sources_of(item, tx.catalogue) or list_rules(item) else {},
     )

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.record_rules import list_rules
 from services.cases.core import origins
 from services.cases.core.grounds.domain import DocumentProof, Ground, Source
 from services.cases.core.holdings.domain import Holder
@@ -93,12 +94,15 @@ def _compare_evidence(
     tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any]
 ) -> Iterator[tuple[str, DocumentComparison]]:
     """Yield the documents that have arrived, that the applicant uses, and that are still valid."""
-    if not sources_of(item.description, tx.catalogue):
+    if not sources_of(item.description, tx.catalogue) and not list_rules(item.description):
         return
     fetched = evidence_store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
     certificates = [found.origin_id for found, _ in fetched if found.origin == CERTIFICATE and found.origin_id]
     proved = list_proved_fields(tx, certificates)
     for evidence, content in fetched:
+        if content.record_type:
+            # no rule judges what a record says, such as a frozen account, so an officer reads it
+            yield evidence.document, DocumentComparison()
         fields = content.fields
         if evidence.origin == CERTIFICATE:
             # release 0.6 has also copied into drafts what the certificate's holder had only stated

@@ -16,7 +16,7 @@ from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.checklist import Checklist, State, build
 from services.cases.documents.requirements.views import documents_view
 from services.cases.documents.requirements.ways import Facts, Visit
-from services.cases.filing.drafts import for_whom, offers
+from services.cases.filing.drafts import for_whom, offers, record_offers
 from services.cases.filing.drafts.domain import Draft
 from services.cases.filing.drafts.evidence import sources_for
 from services.cases.rules import validation
@@ -43,7 +43,7 @@ def load_documents(tx: Transaction, draft: Draft, evidence: Mapping[str, str] | 
     application = _describe(tx, draft, evidence)
     checklist = loaders.load_for_draft(tx, application)
     needed = [line.code for line in checklist.lines if not line.ways or line.state is State.STATED_ABSENT]
-    offered = offers.list_offers(tx, draft, needed)
+    offered = offers.list_offers(tx, draft, needed) + record_offers.list_offers(tx, draft, needed)
     if offered:
         statuses = dict(checklist.facts.evidence)
         for offer in offered:

@@ -273,14 +273,14 @@ def _fill_in(tx: Transaction, draft: Draft, item: ServiceItem, lookup: RegistryL
     """Fill in the form from the evidence. If a field does not accept its value, it stays for the applicant to fill
     in."""
     found = {name: content.fields[other] for name, other in lookup.answers.items() if other in content.fields}
-    invalid = _errors_by_field(draft.form | found, item)
+    invalid = errors_by_field(draft.form | found, item)
     taken = {name: value for name, value in found.items() if name not in invalid}
     drafts.save_draft(tx, draft.id, None, taken, None, sources=dict.fromkeys(taken, REGISTER))
 
 
 def _require_keys(lookup: RegistryLookup, draft: Draft, item: ServiceItem) -> None:
     """Raise `InvalidInput` if answers that the registry needs are missing or wrong, because it would find nothing."""
-    errors = _errors_by_field(draft.form, item)
+    errors = errors_by_field(draft.form, item)
     missing = {
         name: validation.field_error(f"/form/{validation.escaped(name)}", "required", True) for name in lookup.keys
     }
@@ -303,7 +303,7 @@ def _fields_of_keys(lookup: RegistryLookup, item: ServiceItem) -> list[str]:
     return [*lookup.keys, *kinds]
 
 
-def _errors_by_field(form: Mapping[str, Any], item: ServiceItem) -> dict[str, Fault]:
+def errors_by_field(form: Mapping[str, Any], item: ServiceItem) -> dict[str, Fault]:
     try:
         validation.require_valid(validation.normalize(dict(form), item.validator), item.validator)
     except InvalidInput as error:

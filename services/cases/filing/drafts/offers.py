@@ -35,6 +35,7 @@ from services.cases.documents.evidence.source_requests_and_history import (
     not_one_of,
 )
 from services.cases.filing.drafts import commands as drafts
+from services.cases.filing.drafts import record_offers
 from services.cases.filing.drafts.domain import Draft
 from services.cases.filing.drafts.evidence import MAX_REQUESTS_PER_DAY, end_consent, evidence_of
 from services.cases.filing.drafts.for_whom import is_about_other
@@ -78,6 +79,7 @@ def choose(tx: Transaction, draft_id: str, wanted: Mapping[str, str | None]) -> 
     `wanted` maps each to the id of a choice, to None for the best one, or to `BY_UPLOAD`, which withdraws a consent.
     """
     draft = drafts.require_draft(tx, draft_id)
+    wanted = record_offers.choose(tx, draft, wanted)
     item = tx.item(draft.item, draft.item_version)
     documents = list_linked(tx.catalogue, item, validation.only_asked(draft.form, item.validator))
     if not wanted.keys() <= documents.keys():

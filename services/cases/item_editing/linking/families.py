@@ -56,7 +56,7 @@ def list_families(tx: Transaction, state: str, q: str = "", page: int = 1) -> Fa
     return {
         "families": [_family_view(tx, members, links) for members in shown],
         "counts": dict(Counter(row.state for row in found)),
-        "types": {code: known.name for code, known in links.types.items()},
+        "types": {code: known.name for code, known in links.licence_types.items()},
         "record_types": _name_record_types(tx),
         "page": page,
         "pages": len(starts),
@@ -69,7 +69,7 @@ def get_member(tx: Transaction, row_id: str) -> MemberDetail:
     links = store.load(tx.session)
     return {
         "family": _family_view(tx, rows, links),
-        "types": {code: known.name for code, known in links.types.items()},
+        "types": {code: known.name for code, known in links.licence_types.items()},
         "record_types": _name_record_types(tx),
     }
 

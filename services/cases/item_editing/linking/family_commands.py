@@ -95,10 +95,10 @@ def _complete(link: ResultLink, decision: FamilyDecision, links: Links) -> Resul
         if not is_type_name(decision.new_type):
             raise InvalidInput([field_error("/new_type", "maxLength", MAX_TYPE_NAME)])
         known = find_or_make_type(links, decision.new_type)
-    elif link.type in links.types:
+    elif link.type in links.licence_types:
         known = links.types[link.type]
     else:
-        raise InvalidInput([field_error("/type", "enum", sorted(links.types))])
+        raise InvalidInput([field_error("/type", "enum", sorted(links.licence_types))])
     is_printed = decision.is_printed
     # there is nothing to choose about a type that is never printed
     if is_printed is None or not known.can_be_printed:

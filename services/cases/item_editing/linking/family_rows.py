@@ -161,7 +161,7 @@ def list_outdated_services(services: Iterable[Service], links: Links) -> list[st
 
 
 def list_family_rows(services: Sequence[Service], links: Links) -> list[FamilyRow]:
-    proposer = FamilyProposer(links.types.values())
+    proposer = FamilyProposer(links.licence_types.values())
     proposals = {}
     effects_of_type: dict[str, set[str]] = defaultdict(set)
     for service in sliced(services):

@@ -15,6 +15,12 @@ asks:
       emigrated: {zh-Hans: 出境定居, en: Emigration}
   last_employer: {title: {zh-Hans: 原缴存单位, en: Last employer}, example: 示例机械有限公司}
   work_ended_in: {title: {zh-Hans: 离职或退休年月, en: Last month of the job}, kind: month, not_after: [today]}
+record:
+  type: provident-fund
+  fields: [account, status, employer, balance, paid_until]
+  months: 6
+  fills: {last_employer: employer}
+  balance: balance
 result:
   name: {zh-Hans: 住房公积金提取核准通知书, en: Decision on a provident fund withdrawal}
   name_is_title: true

@@ -29,6 +29,7 @@ asks:
   spouse_name: {title: {zh-Hans: 配偶姓名, en: Spouse's name}, known: somebody-else, if: {home_holder: spouse}}
   contract_number: {title: {zh-Hans: 合同编号, en: Number of the contract}, max: 60, optional: true}
   amount_wished: {title: {zh-Hans: 申请提取金额, en: Amount applied for}, kind: amount, min: 0.01, example: 50000, schema: {x-limits-payment: true}}
+record: {type: provident-fund, fields: [account, status, employer, balance, paid_until], months: 6, balance: balance}
 result:
   name: {zh-Hans: 住房公积金提取核准通知书, en: Decision on a provident fund withdrawal}
   name_is_title: true

@@ -22,6 +22,7 @@ asks:
     choices:
       looking: {zh-Hans: 有, en: I am}
       not_looking: {zh-Hans: 没有, en: I am not}
+record: {type: social-insurance, fields: [status, employer, insured_since], months: 24, fills: {last_employer: employer}}
 result:
   name: {zh-Hans: 失业保险金核定通知书, en: Decision on unemployment benefit}
   name_is_title: true

@@ -17,6 +17,7 @@ asks:
   address: {}
   education: {title: {zh-Hans: 最高学历, en: Highest education}, optional: true, example: 高中}
   work_wanted: {title: {zh-Hans: 求职意向, en: Work that you are looking for}, optional: true}
+record: {type: social-insurance, fields: [status, employer]}
 result:
   name: {zh-Hans: 失业登记凭证, en: Record of registration as unemployed}
   name_is_title: true

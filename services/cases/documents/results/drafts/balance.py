@@ -1,0 +1,82 @@
+"""Compares a payment with the balance in the applicant's record.
+
+The balance is older than the decision, and two cases may draw on it. So an excess is confirmed, and never refused.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+
+from chassis.domain.responses.result_drafts import ABOVE_BALANCE, BALANCE_UNCHECKED, DraftBalance
+from onehall.contracts import access
+from onehall.contracts.errors import Fault
+from services.cases.catalogue.record_rules import list_rules
+from services.cases.catalogue.result_fields import LIMITS_PAYMENT
+from services.cases.core import access_log
+from services.cases.core.transaction import Transaction
+from services.cases.documents.evidence import domain, reading, store
+from services.cases.documents.results.composition import Basis, Draft
+from services.cases.documents.results.edits import Edits, make_fault
+from services.cases.documents.results.money_format import number_in
+
+
+@dataclass(frozen=True, slots=True)
+class Balance:
+    """`stated` is None if the case has none, or if it `is_withheld` from the actor, who then must not find it out by
+    trying amounts."""
+
+    stated: DraftBalance | None = None
+    is_withheld: bool = False
+
+    def is_exceeded_by(self, amount: Decimal | None) -> bool:
+        return self.stated is not None and amount is not None and amount > Decimal(self.stated["amount"])
+
+
+def load_balance(tx: Transaction, basis: Basis) -> Balance | None:
+    """Return None, without a query, if no record limits the item's payment."""
+    rules = {code: rule for code, rule in list_rules(basis.item.description).items() if rule.balance}
+    if not rules:
+        return None
+    for evidence, content in store.list_of_case(tx.session, tx.ciphers.evidence, basis.case.number):
+        if evidence.document not in rules or evidence.status != domain.USED or content.record is None:
+            continue
+        if not reading.can_read_as_department(tx.actor, basis.case):
+            return Balance(is_withheld=True)
+        for entry in content.record["fields"]:
+            if entry["name"] == rules[evidence.document].balance and entry["format"] == "amount" and entry["value"]:
+                amount = f"{Decimal(entry['value']):.2f}"
+                return Balance(DraftBalance(title=entry["title"], amount=amount, as_of=content.record["as_of"]))
+    return Balance()
+
+
+def show_balance(tx: Transaction, draft: Draft) -> tuple[DraftBalance | None, list[str]]:
+    """Return the balance, and the notes about it. Until an amount is proposed, the one applied for counts."""
+    balance = load_balance(tx, draft.basis)
+    if balance is None:
+        return None, []
+    if balance.stated is None:
+        return None, [BALANCE_UNCHECKED]
+    access_log.log_access(tx, draft.basis.case, access.EVIDENCE)
+    return balance.stated, [ABOVE_BALANCE] if any(map(balance.is_exceeded_by, _list_amounts(draft))) else []
+
+
+def list_unconfirmed(tx: Transaction, basis: Basis, edits: Edits) -> Iterator[Fault]:
+    """A recurring payment has no total to compare, so it is confirmed, too."""
+    if edits.payment is None or edits.checked:
+        return
+    balance = load_balance(tx, basis)
+    if balance is None or balance == Balance():
+        return
+    if balance.is_withheld or edits.payment.period != "once" or balance.is_exceeded_by(Decimal(edits.payment.amount)):
+        yield make_fault("checked", "aboveBalance")
+
+
+def _list_amounts(draft: Draft) -> list[Decimal | None]:
+    edits = draft.entries.edits
+    if edits and edits.payment:
+        return [Decimal(edits.payment.amount)]
+    questions = draft.basis.item.form.questions
+    applied_for = [name for name, question in questions.items() if question.schema.get(LIMITS_PAYMENT)]
+    return [number_in(draft.basis.answers.get(name)) for name in applied_for]

@@ -1,0 +1,214 @@
+"""A register's record joins one application, and only the person and the deciding department read it."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, StepUpRequired
+from onehall.contracts.records.protocol import Period
+from tests.support.cases.additions import API_OFFICER
+from tests.support.cases.linking import SUPERVISOR, guide
+from tests.support.cases.record_evidence import BALANCE, EMPLOYER, Withdrawals, state_balance
+from tests.support.cases.records import RecordDriver
+from tests.support.checks.sql_counter import counting
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.gateway.item_editing import PageForm
+
+ABOVE = {"amount": "482000.00", "period": "once"}
+
+
+@pytest.fixture(scope="module")
+def services(cases_database):
+    return Withdrawals(cases_database)
+
+
+@pytest.fixture
+def person(services, register):
+    register.change = state_balance
+    services.connect(register.url)
+    yield services.for_new_person()
+    RecordDriver(services.database).delete_registers()
+
+
+@pytest.fixture
+def retiree(person):
+    return person.given(item="linked", record="m-1")
+
+
+def list_stand_ins(person):
+    """Return those who may work on the person's application, but not read their record."""
+    citizen = person.citizen
+    return {
+        "level 2": replace(citizen, acr=2),
+        "agent": replace(citizen, act="bob", mandate=Mandate(item=person.item)),
+        "guardian": replace(citizen, act="bob"),
+        "client without the scope": replace(citizen, client="wallet"),
+        "written authority": replace(person.at_counter, checks=("authority",), acr=2),
+        "visit without the card": replace(person.at_counter, checks=("code",)),
+    }
+
+
+def list_readers(person):
+    citizen = person.citizen
+    return [
+        citizen,
+        replace(citizen, client="app-pages", channel="app"),
+        replace(citizen, client="kiosk", channel="kiosk"),
+        replace(citizen, client="wallet", scopes=("cases", "records")),
+        person.at_counter,
+    ]
+
+
+def shows_balance(response):
+    return BALANCE in json.dumps(response, default=str)
+
+
+def test_in_a_draft_only_the_person_consents_and_reads(person):
+    draft = person.begin(**person.answers)
+    for who, actor in list_stand_ins(person).items():
+        assert person.read_offer(draft, actor) is None, who
+        with pytest.raises((NotPermitted, StepUpRequired)):
+            person.consent(draft, actor=actor)
+
+    draft = person.fetch()
+    for actor in list_readers(person):
+        assert shows_balance(person.read_offer(draft, actor)), actor
+    for who, actor in list_stand_ins(person).items():
+        offer = person.read_offer(draft, actor)
+        assert (offer["is_settled"], offer["evidence"]["is_withheld"], offer["choices"]) == (True, True, []), who
+        assert not shows_balance(person.call("get_draft", draft, actor=actor)), who
+
+    person.sql("UPDATE registries SET at_counter = false")
+    assert person.read_offer(draft, person.at_counter)["evidence"]["is_withheld"]
+
+
+def test_in_a_case_and_its_package_only_the_person_and_the_department_read(person):
+    number = person.submit(person.fetch())
+    for actor in [*list_readers(person), SUPERVISOR]:
+        assert shows_balance(person.call("list_evidence", number, actor=actor)), actor
+    others = list_stand_ins(person) | {
+        "clerk": Actor("carol", "hall", "hall", roles=("clerk",)),
+        "program": Actor("feed", "feed", department="agriculture", scopes=("cases",)),
+    }
+    for who, actor in others.items():
+        (evidence,) = person.call("list_evidence", number, actor=actor)["items"]
+        assert (evidence["status"], evidence["is_withheld"], evidence["fields"]) == ("used", True, {}), who
+        assert not shows_balance(person.read_case(number, actor)), who
+    assert not shows_balance([person.history(number), person.call("list_own_evidence", None, 20)])
+    assert not any(BALANCE in str(body) for body in person.sql("SELECT body FROM outbox"))
+
+    person.act(number, "not_accept", note="材料不符")
+    archive = Actor("archive", "archive", department="agriculture", scopes=("cases:archive",))
+    for actor in (SUPERVISOR, archive):
+        assert shows_balance(person.call("export_case", number, actor=actor))
+    for actor in (*others.values(), replace(archive, department="tax")):
+        with pytest.raises((NotPermitted, NotFound)):
+            person.call("export_case", number, actor=actor)
+
+
+def test_only_what_the_form_names_is_stored_and_no_amount_is_prefilled(person, register):
+    draft = person.fetch()
+    (request,) = register.requests
+    assert (request["purpose"], len(Period(**request["period"]).list_months())) == ("application", 6)
+    assert "base" not in person.read_offer(draft)["evidence"]["fields"]
+    saved = person.call("get_draft", draft)["draft"]
+    assert (saved["form"]["last_employer"], saved["sources"]["last_employer"]) == (EMPLOYER, "register")
+    assert not shows_balance(saved)
+    assert person.sql("SELECT content FROM record_enquiries") == [None]
+
+    person.consent(draft, "upload")
+    assert "last_employer" not in person.call("get_draft", draft)["draft"]["form"]
+    assert person.sql("SELECT content FROM evidence WHERE draft = CAST(:id AS uuid)", id=draft) == [None]
+
+
+def test_a_typed_answer_stays(person):
+    draft = person.fetch(last_employer="我写的单位")
+    assert person.call("get_draft", draft)["draft"]["form"]["last_employer"] == "我写的单位"
+
+
+def test_a_register_serves_applications_only_once_it_is_enabled(person, register):
+    draft = person.begin(**person.answers)
+    person.connect(register.url, for_applications=None)
+    assert person.read_offer(draft)
+    person.connect(register.url, for_applications=False)
+    assert person.read_offer(draft) is None
+    with pytest.raises(InvalidInput, match=r"evidence\.choice"):
+        person.consent(draft)
+
+
+def test_a_linked_record_spares_its_material_for_one_case(retiree):
+    assert [document["code"] for document in retiree.describe("linked")["documents"]] == ["m-0", "m-1"]
+    draft = retiree.fetch()
+    assert retiree.call("get_draft", draft)["documents"]["missing"] == ["m-0"]
+    number = retiree.submit(draft)
+    assert retiree.call("list_documents", {"number": number})["fetched"] == ["m-1"]
+
+    again = retiree.begin(**retiree.answers)
+    assert retiree.read_offer(again)["evidence"] is None
+    with pytest.raises(InvalidInput, match="/documents/m-1"):
+        retiree.submit(again)
+
+
+@pytest.mark.parametrize("trouble", ["not-found", "another person's", "silence"])
+def test_whatever_does_not_arrive_leads_to_the_upload(retiree, register, trouble):
+    draft = retiree.begin(**retiree.answers)
+    assert retiree.consent(draft) == ["m-1"]
+    if trouble == "silence":
+        retiree.sql("UPDATE evidence SET due_at = now() WHERE status = 'asked'")
+    else:
+        wrong = {"result": "not-found"} if trouble == "not-found" else {"holder": {"name": "别人"}}
+        register.change = lambda response: response.update(wrong)
+        retiree.run_worker()
+    offer = retiree.read_offer(draft)
+    assert offer["evidence"]["status"] == {"not-found": "not-found", "silence": "overdue"}.get(trouble, "needs-citizen")
+    assert retiree.read_offer(draft, replace(retiree.citizen, acr=2)) is None
+    assert retiree.call("get_draft", draft)["documents"]["missing"] == ["m-0", "m-1"]
+    retiree.upload({"draft": draft}, "m-1")
+    assert retiree.call("list_evidence", retiree.submit(draft))["items"] == []
+
+
+def test_a_response_after_the_withdrawal_of_the_consent_is_dropped(person):
+    draft = person.begin(**person.answers)
+    person.consent(draft)
+    person.consent(draft, "upload")
+    person.run_worker()
+    assert person.sql("SELECT content FROM evidence WHERE draft = CAST(:id AS uuid)", id=draft) == [None]
+
+
+def test_a_form_about_somebody_else_gets_no_record(person):
+    with pytest.raises(InvalidInput, match=r"evidence\.own"):
+        person.fetch(id_number=new_id_number())
+    number = person.submit(person.fetch(), id_number=new_id_number())
+    (evidence,) = person.call("list_evidence", number, actor=SUPERVISOR)["items"]
+    assert (evidence["status"], evidence["fields"]) == ("wanted", {})
+    assert "未核验" in person.open(f"/cases/{number}")
+    assert person.call("get_result_draft", number, actor=SUPERVISOR)["notes"] == ["balance-unchecked"]
+
+
+def test_an_amount_above_the_balance_needs_the_officers_confirmation(person):
+    number = person.submit(person.fetch())
+    page = person.open(f"/cases/{number}")
+    assert page.count("48,200.00") == 2, "it stands on the desk, and beside the amount"
+    assert "result.checked" not in PageForm(page, "acts").fields
+    with pytest.raises(InvalidInput, match="aboveBalance"):
+        person.approve(number, {"fund_account": "closed"}, payment=ABOVE)
+    person.approve(number, {"fund_account": "closed"}, payment=ABOVE, checked=True)
+
+
+@pytest.mark.parametrize(("officer", "amount"), [(SUPERVISOR, BALANCE), (API_OFFICER, ABOVE["amount"])])
+def test_the_balance_itself_and_api_clients_meet_no_refusal(person, officer, amount):
+    number = person.submit(person.fetch())
+    assert person.call("get_result_draft", number, actor=officer)["balance"]["amount"] == BALANCE
+    person.given(officer=officer).approve(number, {"fund_account": "closed"}, payment=ABOVE | {"amount": amount})
+    assert person.call("get_case", number)["decision"] == "approved"
+
+
+def test_a_record_costs_its_draft_two_statements_and_others_none(person):
+    person.publish(guide("well", "水井维修", "维修登记表"))
+    for item, expected in (("plain", 2), ("well", 0)):
+        draft = person.begin(item)
+        with counting(person.database) as statements:
+            person.replica.call("get_draft", draft, actor=person.citizen)
+        assert sum("FROM registries" in sql or "FROM evidence " in sql for sql in statements) == expected
