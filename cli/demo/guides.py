@@ -84,7 +84,7 @@ def seed_guides(database: Database) -> bool:
     meals = next(source for source in sources if source["name"] == _ONLINE_FORM)
     meals["code"] = ONLINE_FORM_CODE
     meals["translations"] = _FORM_TRANSLATIONS
-    confirm_forms(database, sources)
+    confirm_forms(database, [*sources, records.WITHDRAWAL])
     _apply(database, publishing.plan_import(database, add_english(sources)))
     _confirm_family(database)
     linking.confirm_all_sure(database, "demo")

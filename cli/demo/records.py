@@ -1,8 +1,9 @@
-"""Seeds the demo's three records: a sample register for each, and a service with which people ask an officer."""
+"""Seeds the demo's three records: a sample register for each, and a service with which people ask an officer.
+A withdrawal from the housing fund uses the record in its application."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Final
 
@@ -35,9 +36,34 @@ _RECORDS: Final = (
 _OFFICERS_OF: Final = {"housing-fund": "human-resources"}
 """The demo has no officer at the housing fund."""
 
+WITHDRAWAL: Final[dict[str, Any]] = {
+    "code": "fund-withdrawal",
+    "name": {"zh-Hans": "解除劳动关系提取住房公积金", "en": "Housing fund withdrawal after leaving work"},
+    "department": _OFFICERS_OF["housing-fund"],
+    "authority": "housing-fund",
+    "region": "511602",
+    "kind": "public-service",
+    "themes": ["housing"],
+    "audience": "individual",
+    "relations": ["self"],
+    "promised_days": 3,
+    "statutory_days": 3,
+    "fee": 0,
+    "legal_basis": {"zh-Hans": "演示用的虚构事项", "en": "A service made up for the demo"},
+    "documents": {
+        "identity": {"name": {"zh-Hans": "申请人身份证", "en": "Your ID card"}},
+        "fund-record": {
+            "name": {"zh-Hans": "住房公积金缴存证明", "en": "Proof of housing fund payments"},
+            "proofs": ["cn-record-provident-fund"],
+            "holder": "applicant",
+        },
+        "end-of-job": {"name": {"zh-Hans": "解除劳动合同证明", "en": "Your employer's letter that the job has ended"}},
+    },
+}
+
 
 def list_item_files() -> list[ItemFile]:
-    files = []
+    files = [ItemFile(Path(__file__), WITHDRAWAL, {}, {WITHDRAWAL["code"]: WITHDRAWAL})]
     for record in _RECORDS:
         source = _describe_service(record)
         files.append(ItemFile(Path(__file__), source, {}, {source["code"]: source}))
@@ -76,6 +102,8 @@ def seed_record_registers(session: Session, url: str | None) -> None:
         # the port of a local platform may have changed
         if is_new or (is_ours and known and known.url.endswith(PATH)):
             connection = registers.Connection(record.type, record.owner, url + PATH, "onehall", [record.type])
+            if is_new:
+                connection = replace(connection, for_applications=True)
             # tiles are sorted by the time of their connection
             registers.connect(session, connection, [record.owner], plain=True, now=clock.now())
         if is_new:

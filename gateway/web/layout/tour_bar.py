@@ -84,6 +84,8 @@ _RECORD: Final = (
     Instruction("record", "/$", ("[formaction$=social-insurance]",)),
     Instruction("record-proof", "/records/", (".oh-dock button",)),
 )
+_WITHDRAWAL: Final = "/items/fund-withdrawal/apply"
+_WITHDRAW: Final = (Instruction("withdraw", f"{_WITHDRAWAL}|/drafts/", ("[name=_offer]",)),)
 _FILE: Final = (
     Instruction("file-send", "/drafts/[^/]+/(check|submit)", (".oh-send",)),
     Instruction("file", "/items/volunteer/apply|/drafts/", (_FOR_SELF, "main form .govuk-button")),
@@ -101,6 +103,7 @@ _STOPS: Final = (
     Stop("history", "history", APPLICANT, f"{_CASE}#history"),
     Stop("library", "sign-on", APPLICANT, "/account/", get_site_url=demo_mode.get_library_url),
     Stop("record", "records", "owner", "/", _RECORD, done_at="/proofs/"),
+    Stop("withdraw", "records", "owner", f"{_WITHDRAWAL}?anew=1", _WITHDRAW, done_at="/drafts/"),
     Stop("stop", "outage", "operator", _PLATFORM, command="stop broker"),
     Stop("file", "outage", APPLICANT, "/items/volunteer/apply", _FILE, done_at="submitted"),
     Stop("start", "outage", "operator", _PLATFORM, command="start broker"),

@@ -14,7 +14,7 @@ from tests.support.e2e.pages import QUICK, translate
 from tests.support.servers.processes import SLOW, wait_until
 
 LAPTOP = ViewportSize(width=1366, height=650)
-MAX_PRESSES = 20
+MAX_PRESSES = 21
 SUBSCRIBER = "dept.civil-affairs.demo"
 
 
@@ -118,6 +118,11 @@ def play_tour(newcomer: Newcomer, run_command: Callable[[str], object] = lambda 
     newcomer.press("Social insurance")
     newcomer.press("Get a sealed proof")
     newcomer.expect_done()
+
+    newcomer.go_on("withdraw")
+    newcomer.press("Agree and get it")
+    newcomer.expect_done()
+    expect(newcomer.tab.get_by_text(translate("answer-source.register"))).to_be_visible()
 
     newcomer.go_on("stop")
     with filing_during_outage(newcomer, run_command):
