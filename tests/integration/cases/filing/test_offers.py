@@ -444,6 +444,8 @@ def test_without_proof_nothing_is_seen_and_the_officer_gets_the_row(city, actor,
     assert (row["state"], row["granted"][0]["value"]) == ("granted", "400.00")
     with damaged_form(city, case["number"]):
         [row] = city.call("get_offer_export", offer_list, actor=EDITOR)
+    # writing the form has outdated its hashes, so the service's history would be unknown in later tests
+    backfill_holders(city.database, city.run(load_catalogue), CIPHERS, [CIPHERS.answers.id])
     assert (row["is_unreadable"], row["granted"]) == (True, [])
 
 
