@@ -670,7 +670,9 @@ CREATE TABLE document_links (
     types text[] NOT NULL,
     holder text NOT NULL,
     confirmed_by text NOT NULL,
-    confirmed_at timestamp with time zone NOT NULL
+    confirmed_at timestamp with time zone NOT NULL,
+    own_in text[] DEFAULT '{}'::text[] NOT NULL,
+    parts jsonb DEFAULT '[]'::jsonb NOT NULL
 );
 
 CREATE TABLE document_outcomes (
@@ -1762,7 +1764,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0162');
+INSERT INTO alembic_version VALUES ('0163');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
