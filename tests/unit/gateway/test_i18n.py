@@ -108,7 +108,7 @@ KEY_PREFIXES = (
     "score", "source", "status", "told", "device-fault", "device-result", "device-title", "hall-fault", "kiosk-result",
     "hall-assurance-fault", "kiosk-choice.", "kiosk-title",
     "raised-by", "register-code", "register-field", "registry.", "second.by",
-    "second.code", "browser.", "change.", "sessions-follows", "sessions-told", "due.", "staff-change",
+    "second.code", "browser.", "new-staff.by.", "change.", "sessions-follows", "sessions-told", "due.", "staff-change",
     "audit-kind.", "audit-method.",
     "file-status", "client-name", "part.", "papers.", "paper-form.", "check.",
     "delivered-by.", "suspension.", "work.shown-", "work.assigned-", "work.choose-", "case.step-", "progress.awaited-",
