@@ -107,7 +107,7 @@ def read_response(
     rows = payload.get("rows")
     if not holder_errors and isinstance(rows, list) and len(rows) > MAX_ROWS:
         return "too-many-rows"
-    reader = _Reader()
+    reader = ValueReader()
     if payload.get("period") != request.to_body()["period"]:
         reader.errors.append("period: repeat the period of the request")
     as_of = reader.read_time(payload.get("as_of"), now)
@@ -143,7 +143,7 @@ def _check_holder(asked: Holder, holder: object, is_same_name: Callable[[str, st
     if holder.get("document_kind") != asked.document_kind:
         errors.append("holder.document_kind: it differs from the request")
     number = holder.get("document_number")
-    if not isinstance(number, str) or not _is_same_number(asked, number):
+    if not isinstance(number, str) or not is_same_number(asked, number):
         errors.append("holder.document_number: it differs from the request")
     name = holder.get("name")
     if not isinstance(name, str) or not _is_plain(name) or not is_same_name(name.strip(), asked.name):
@@ -151,7 +151,7 @@ def _check_holder(asked: Holder, holder: object, is_same_name: Callable[[str, st
     return errors
 
 
-def _is_same_number(asked: Holder, number: str) -> bool:
+def is_same_number(asked: Holder, number: str) -> bool:
     """A register spells a number in its own way, and may have saved it from an earlier card."""
     wanted = asked.document_number.upper()
     if asked.document_kind != identity_documents.ID_NUMBER:
@@ -163,7 +163,7 @@ def _is_same_number(asked: Holder, number: str) -> bool:
     return id_numbers.as_typed(number) in spellings
 
 
-class _Reader:
+class ValueReader:
     """Collects errors, so that a developer sees all of them at once."""
 
     def __init__(self) -> None:

@@ -10,13 +10,16 @@
 #   held_by    person, company or either; `child` if a parent usually hands it in
 #   spellings  what guides call it besides its name
 #   short_name its name in links, where that differs
-#   several    one holder may have many
+#   several    one holder may have many. Only a library that gives lists is asked for it, and the person picks
 #   renew_before  for an administrative licence: how long before its end the law wants the application to renew it, in
 #              `calendar` days, `working` days or `months`. Name the regulation, and leave it out if it is unknown
 #   printed    `false` if only its authority makes it: OneHall then issues the decision, and never the document
 #   usually_printed  `false` if a register or a national system makes it: a family then prints it only if the city says so
 #   states     what its licence states besides who holds it, as questions of `more_of_applicant` (source/defaults.yaml)
 #   record     what of a register's record stands for it, as in a document's `record` (item-schema.yaml)
+#
+# The facts that an officer needs of a type are in onehall/contracts/records/document_facts.json, which departments
+# install with the checker. A type with `several` needs at least one, which tells a holder's documents apart.
 #
 # New codes begin with `cn-`, so that they cannot collide with the `papers` and results of a city's items.
 resident-identity-card:
