@@ -1389,6 +1389,7 @@ CREATE TABLE registry_questions (
     number text NOT NULL,
     asks smallint NOT NULL,
     taken_until timestamp with time zone,
+    accepts_list boolean DEFAULT false NOT NULL,
     CONSTRAINT registry_questions_check CHECK ((((outcome IS NULL) = (finished_at IS NULL)) AND ((outcome IS NULL) = (keys IS NOT NULL))))
 );
 
@@ -1764,7 +1765,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0163');
+INSERT INTO alembic_version VALUES ('0164');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -59,6 +59,7 @@ registry_questions = Table(
     Column("keys", LargeBinary),  # encrypted
     Column("attempts", Integer, nullable=False, server_default="0"),
     Column("next_attempt_at", _Moment),
+    Column("accepts_list", Boolean, nullable=False, server_default="false"),
     Column("taken_until", _Moment),  # the lease of the process that sends it
     Column("until", _Moment, nullable=False),
     Column("asked_at", _Moment, nullable=False),
