@@ -40,7 +40,9 @@ _FORMS = table(
 _TEXTS = table("case_texts", column("key", Text), column("content", LargeBinary))
 _FILERS = table("case_filers", column("number", Text), column("content", LargeBinary))
 _CONFIRMATIONS = table("form_confirmations", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
-_EVIDENCE = table("evidence", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
+_EVIDENCE = table(
+    "evidence", column("id", UUID(as_uuid=False)), column("content", LargeBinary), column("objection", LargeBinary)
+)
 _RESULTS = table("results", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _GROUNDS = table("decision_grounds", column("result", UUID(as_uuid=False)), column("content", LargeBinary))
 _RESULT_ENTRIES = table("result_entries", column("number", Text), column("content", LargeBinary))
@@ -74,6 +76,7 @@ OF_CASES_KEY: Final = (
     EncryptedColumn(_FILERS, "content", "number", encryption.FILERS, associated_data=_by_id),
     EncryptedColumn(_CONFIRMATIONS, "content", "id", encryption.FILERS, associated_data=_by_id),
     EncryptedColumn(_EVIDENCE, "content", "id", encryption.EVIDENCE, associated_data=_by_id),
+    EncryptedColumn(_EVIDENCE, "objection", "id", encryption.EVIDENCE, associated_data=_by_id),
     EncryptedColumn(_RESULTS, "content", "id", encryption.RESULTS, associated_data=_by_id),
     EncryptedColumn(_GROUNDS, "content", "result", encryption.RESULTS, associated_data=grounds.bind_to),
     EncryptedColumn(_RESULT_ENTRIES, "content", "number", encryption.RESULT_ENTRIES, associated_data=_by_id),

@@ -784,6 +784,7 @@ CREATE TABLE evidence (
     draft uuid,
     asks_before smallint DEFAULT 0 NOT NULL,
     is_instant boolean DEFAULT false NOT NULL,
+    objection bytea,
     CONSTRAINT evidence_check CHECK (((status <> ALL (ARRAY['asked'::text, 'overdue'::text])) OR (due_at IS NOT NULL))),
     CONSTRAINT evidence_origin_check CHECK ((origin = ANY (ARRAY['certificate'::text, 'evidence'::text, 'joint'::text]))),
     CONSTRAINT evidence_owner CHECK (((num_nonnulls(number, draft) = 1) OR ((num_nonnulls(number, draft) = 0) AND (status = 'ended'::text) AND (content IS NULL)))),
@@ -1765,7 +1766,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0164');
+INSERT INTO alembic_version VALUES ('0165');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
