@@ -129,7 +129,7 @@ async def file_form(page: ThisPage, draft: str) -> Response:
         return await _save_and_leave(page, draft, item, posted, row)
     form = posted_over(item, await _saved_rows(page, draft, item), posted, page.translate)
     more = form.newly_asked(posted)
-    if shown := await _fetch_documents(page, draft, item, more or form, posted) or await _show_new_documents(
+    if shown := await _fetch_documents(page, draft, item, posted) or await _show_new_documents(
         page, draft, item, more or form, posted
     ):
         return shown
@@ -154,9 +154,7 @@ async def file_form(page: ThisPage, draft: str) -> Response:
     return RedirectResponse(f"{VISIT_CHANNEL.base}/cases/{case['number']}/receipt", 303)
 
 
-async def _fetch_documents(
-    page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData
-) -> Response | None:
+async def _fetch_documents(page: Page, draft: str, item: dict[str, Any], posted: FormData) -> Response | None:
     """The form is saved first, because its answers say whose application it is."""
     if OFFER not in posted:
         return None
@@ -165,7 +163,9 @@ async def _fetch_documents(
     except DraftChanged as error:
         return await _show_changed(page, draft, _ticks_in(posted), error)
     message = await choose_documents(page, draft, posted)
-    return _page(page, await open_draft(page, draft), form, _ticks_in(posted), message=message)
+    opened = await open_draft(page, draft)
+    # a record may have filled in answers
+    return _page(page, opened, opened.form.without_gaps(), _ticks_in(posted), message=message)
 
 
 async def _show_new_documents(

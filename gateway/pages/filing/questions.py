@@ -232,7 +232,7 @@ def _page(
     """`offers` are for a page without a draft."""
     if "documents" in opened.found:
         offers = opened.found["documents"].get("offers", ())
-    fields = (field for section in form.sections for field in section.fields)
+    fields = [field for section in form.sections for field in section.fields]
     page, item, draft = opened.page, opened.item, opened.draft
     url = f"{opened.address}/questions/{group}{origin_query(page.request.query_params.get(ORIGIN))}"
     next_row = new_row_key(group_of(group))

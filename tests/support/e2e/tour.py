@@ -122,7 +122,7 @@ def play_tour(newcomer: Newcomer, run_command: Callable[[str], object] = lambda 
     newcomer.go_on("withdraw")
     newcomer.press("Agree and get it")
     newcomer.expect_done()
-    expect(newcomer.tab.get_by_text(translate("answer-source.register"))).to_be_visible()
+    expect(newcomer.tab.get_by_text("Filled in from your")).to_be_visible()
 
     newcomer.go_on("stop")
     with filing_during_outage(newcomer, run_command):

@@ -13,6 +13,7 @@ from chassis.domain.responses.drafts import DraftSummary
 from chassis.util import clock
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.http.lazy_routes import Router
+from gateway.pages.filing.document_offers import choose_documents
 from gateway.pages.filing.draft_context import draft_url
 from gateway.pages.forms import for_whom
 from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
@@ -88,7 +89,7 @@ def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> 
             "kiosk/known_answers.html", item=item, known=known, url=url, hidden=hidden, existing=existing
         )
     question = Question(with_list(field, form, item), form.content, f"{url}/{item['code']}", hidden, back=url)
-    return show(page, item, question, existing=existing)
+    return show(page, item, question, existing=existing, offers=start.get("record_offers", ()))
 
 
 @router.post("/{code:code}")
@@ -101,6 +102,8 @@ async def begin(page: ThisPage, code: str) -> Response:
         draft = await begin_draft(page, code, key, answers)
     except TooManyDrafts:
         return page.render("kiosk/too_many.html", status=409, item=await page.items.get(code))
+    # if a record does not come, the draft asks the same question, with the offer
+    await choose_documents(page, draft, posted)
     return RedirectResponse(draft_url(page, draft), 303)
 
 

@@ -10,6 +10,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.documents import OfferView
 from chassis.domain.responses.drafts import DraftFile
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.autosave import item_of, save_draft
@@ -100,16 +101,18 @@ def show(
     status: int = 200,
     found: DraftFile | None = None,
     existing: Sequence[dict[str, Any]] = (),
+    offers: Sequence[OfferView] = (),
 ) -> Response:
     """Show the page of a question. `found` is the response of `cases.get_draft`, or None if there is no draft yet.
-    `existing` then has the person's open applications and valid results."""
+    `existing` then has the person's open applications and valid results, and `offers` their records."""
     field, proposed = question.field, None
     if field.kind == "list":
         proposed = _proposals(field, page.translate.language)
         # a search that has found something is no mistake
         field = replace(field, control="text", fault="" if proposed and is_search(field) else field.fault)
     registers = [each for each in found.get("registers", ()) if field.name in each["filled"]] if found else []
-    offers = found["documents"].get("offers", ()) if found else ()
+    if found:
+        offers = found["documents"].get("offers", ())
     return page.render(
         "kiosk/question.html",
         status=status,

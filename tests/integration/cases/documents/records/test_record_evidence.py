@@ -2,13 +2,18 @@
 
 import json
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, StepUpRequired
 from onehall.contracts.records.protocol import Period
+from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source.file_reader import ItemFile
+from services.cases.catalogue.source.joint_proposal import complete
 from tests.support.cases.additions import API_OFFICER
+from tests.support.cases.bundles import bundle_source
 from tests.support.cases.linking import SUPERVISOR, guide
 from tests.support.cases.record_evidence import BALANCE, EMPLOYER, Withdrawals, state_balance
 from tests.support.cases.records import RecordDriver
@@ -106,6 +111,29 @@ def test_in_a_case_and_its_package_only_the_person_and_the_department_read(perso
     for actor in (*others.values(), replace(archive, department="tax")):
         with pytest.raises((NotPermitted, NotFound)):
             person.call("export_case", number, actor=actor)
+
+
+def test_in_a_bundle_a_record_joins_only_its_own_part(person):
+    person.publish(guide("move", "档案转移", "调档函", department="commerce") | {"audience": "individual"})
+    parts = {code: person.catalogue.get(code).description for code in ("linked", "move")}
+    source = complete(bundle_source([{"item": code} for code in parts]), parts)
+    person.apply(publishing.plan_files(person.database, [ItemFile(Path("bundle"), source, {}, {"restaurant": source})]))
+    person = person.given(item="restaurant", record="m-1")
+    person.answers = person.example(full_name="陈大山", id_number=person.answers["id_number"])
+    draft = person.fetch()
+    for who, actor in list_stand_ins(person).items():
+        assert not shows_balance(person.call("get_draft", draft, actor=actor)), who
+    for document in person.call("get_draft", draft)["documents"]["missing"]:
+        assert document != "m-1"
+        person.upload({"draft": draft}, document)
+    joint = person.call("submit_joint_case", "restaurant", person.answers, draft)
+    numbers = {part["item"]: part["number"] for part in joint["parts"]}
+
+    assert shows_balance(person.read_case(numbers["linked"]))
+    assert not shows_balance(person.read_case(numbers["move"], replace(SUPERVISOR, department="commerce")))
+    assert person.sql("SELECT number FROM evidence WHERE applicant = :who", who=person.citizen.subject) == [
+        numbers["linked"]
+    ]
 
 
 def test_only_what_the_form_names_is_stored_and_no_amount_is_prefilled(person, register):
