@@ -9,6 +9,7 @@ from urllib.parse import quote, urlencode
 from fastapi import HTTPException, Query
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.office_gaps import AWAITS_OFFICE
 from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import cases
@@ -82,9 +83,12 @@ async def open_or_close(page: ThisPage, q: SearchText = "", tab: SearchText = ""
 
 
 async def _show(page: Page, q: str, tab: str, number: int, status: int = 200, **outcome: Any) -> Response:
-    selection: tuple[str, ...] = (tab,) if tab in (*get_args(Doubt), automatic_approval.TAB) else TABS.get(tab, ())
+    own_selections = (*get_args(Doubt), automatic_approval.TAB, AWAITS_OFFICE)
+    selection: tuple[str, ...] = (tab,) if tab in own_selections else TABS.get(tab, ())
     found = await page.call(cases.list_department_items, q, selection, number)
     tabs = {name: sum(found["counts"].get(state, 0) for state in states) for name, states in TABS.items()}
+    tabs[AWAITS_OFFICE] = found.get("awaiting_office", 0)
+    tabs["guide"] -= tabs[AWAITS_OFFICE]
     tab_of = {state: name for name, states in TABS.items() for state in states}
     total = sum(found["counts"].get(state, 0) for state in get_args(State))
     tab = tab if selection else ""

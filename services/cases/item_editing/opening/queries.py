@@ -12,7 +12,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.department_filter import Competence
-from chassis.domain.responses.office_gaps import IncompleteOffice, ItemsWithOfficeGaps
+from chassis.domain.responses.office_gaps import AWAITS_OFFICE, IncompleteOffice, ItemsWithOfficeGaps
 from onehall.contracts import automatic_approval
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import office_code
@@ -149,10 +149,10 @@ def list_department_items(
     tx: Transaction, q: str = "", states: Sequence[str] = (), page: int = 1
 ) -> ItemsWithOfficeGaps:
     rows = _rows_with_drafts(tx, q)
-    shown = [row for row in rows if not states or row["state"] in states or row.get("draft") in states]
+    office_gaps = _mark_office_gaps(tx, rows)
+    shown = [row for row in rows if not states or _selected_by(row) in states or row.get("draft") in states]
     ready = [row for row in rows if row["state"] == "guide"]
     shown += [row for row in ready if not set(row["doubts"]).isdisjoint(states)]
-    office_gaps = _mark_office_gaps(tx, rows)
     mark_automatic(tx, rows)
     if automatic_approval.TAB in states:
         mark_candidates(tx, rows)
@@ -187,6 +187,10 @@ def list_department_items(
         "bundles": agreements.list_waiting(tx),
         "forms": paper_forms.list_waiting(tx),
     }
+
+
+def _selected_by(row: DepartmentItem) -> str:
+    return AWAITS_OFFICE if row["state"] == "guide" and "awaits_office" in row else row["state"]
 
 
 def _mark_office_gaps(tx: Transaction, rows: Sequence[DepartmentItem]) -> list[IncompleteOffice]:

@@ -105,6 +105,15 @@ def test_the_list_says_what_is_missing_and_who_enters_it(parks, fields, words):
     assert not parks.is_open()
 
 
+def test_a_service_that_waits_for_its_office_is_not_called_ready(parks):
+    assert "可开通" not in parks.page().text
+    parks.enter_office(**NAME, **REVIEWER)
+    ready, waiting = parks.page("?tab=guide").text, parks.page("?tab=awaits-office").text
+    assert (f'id="item-{parks.code}"' in ready, f'id="item-{parks.far}"' in ready) == (True, False)
+    assert (f'id="item-{parks.code}"' in waiting, f'id="item-{parks.far}"' in waiting) == (False, True)
+    assert waiting.count("单位信息不全") == 2, "its tab and its tag"
+
+
 def test_open_all_leaves_out_the_incomplete_office_and_an_operator_gets_a_link(parks):
     page = parks.page(roles=(*SUPERVISOR, "operator")).text
     assert f'href="/operator/city/offices/{parks.department}.330102"' in page
