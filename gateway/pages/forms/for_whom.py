@@ -121,9 +121,9 @@ def _build_choice(
         labels["deceased"] = _translate("for-whom.choice.dead-employee")
     hints = {}
     if page.acting:
-        labels[fields.SELF] = dict.fromkeys(CATALOGUES, page.acting.name)
+        labels |= _label_by_name(page.acting.name, choices)
     elif page.visitor and page.visitor.actor.guardian_at_counter:
-        labels[fields.SELF] = dict.fromkeys(CATALOGUES, page.visitor.name)
+        labels |= _label_by_name(page.visitor.name, choices)
     elif is_company:
         labels[fields.SELF] = _translate("for-whom.choice.company")
     elif page.channel is VISIT_CHANNEL:
@@ -152,6 +152,15 @@ def _build_choice(
     name = _build_person_field(fields.NAME, "for-whom.name", named)
     number = _build_person_field(fields.ID_NUMBER, "for-whom.id-number", named)
     return {fields.CHOICE: choice, fields.NAME: name | {"x-required": True}, fields.ID_NUMBER: number}
+
+
+def _label_by_name(applicant: str, choices: list[str]) -> dict[str, dict[str, str]]:
+    """A guardian who acts for their ward would take the usual "A child or ward" to mean the applicant."""
+    their_child = {
+        language: translate("for-whom.choice.their-child", name=applicant) for language, translate in CATALOGUES.items()
+    }
+    labels = {code: their_child for code in ("child", "named-child") if code in choices}
+    return labels | {fields.SELF: dict.fromkeys(CATALOGUES, applicant)}
 
 
 def _build_person_field(name: str, key: str, choices: list[str]) -> dict[str, Any]:

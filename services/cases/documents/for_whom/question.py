@@ -36,6 +36,9 @@ def find_question(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]
     choices = list_choices(tx, item)
     if answers.get(CHOICE, SELF) == SELF and _is_self_implied(tx, item, choices):
         choices = []
+    if tx.actor.guardian_at_counter and SELF in choices and answers.get(CHOICE) != "child":
+        # A ward is a minor and the applicant, but their guardian would take this choice to mean them.
+        choices = [choice for choice in choices if choice != "child"]
     has_account = asks_for_account(tx.catalogue, item)
     if not (choices or has_account):
         return None

@@ -31,6 +31,7 @@ ACCOUNT = {
 PAYEE = {"number": "6222020200112233445", "holder": "李桂芳"}
 COMPANY = Actor(f"company:{uuid.uuid4()}", "web", act="bob", acr=2)
 GUARDIAN = Actor(str(uuid.uuid4()), "web", act="bob", acr=2)
+WARD_AT_COUNTER = replace(GUARDIAN, channel="hall", visitor="mother")
 AGENT = replace(GUARDIAN, mandate=Mandate(item="travel"))
 OFFICER = Actor("searcher", "web", roles=("officer",), department="civil-affairs")
 FOR_PERSONS = ["self", "child", "newborn", "adult", "deceased"]
@@ -108,6 +109,7 @@ def file(city, item, for_whom, form=PARENT, key=None):
         ("elderly-card", None, {"choices": ["self", "adult"], "has_account": False}),
         ("volunteer", None, None),
         ("travel", GUARDIAN, None),
+        ("funeral", WARD_AT_COUNTER, {"choices": ["self", "newborn", "adult", "deceased"], "has_account": True}),
         ("travel", AGENT, {"choices": FOR_PERSONS, "has_account": False}),
         ("burial", GUARDIAN, {"choices": ["deceased"], "has_account": False}),
         ("sign", COMPANY, None),
