@@ -108,7 +108,7 @@ def test_the_page_asks_for_the_reason_and_the_applicant_reads_it_with_the_new_da
     for words in ("延长办理期限告知书", REASON, "2026年3月23日", "2026年4月13日"):
         assert words in notice
     page = desk.open_as_applicant(number)
-    for words in ("办理期限已延长至2026年4月13日", "办理期限延长了10个工作日", REASON):
+    for words in ("办理期限已延长，最迟到2026年4月13日", "办理期限延长了10个工作日", REASON):
         assert words in page
 
 

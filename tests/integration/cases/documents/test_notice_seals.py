@@ -187,7 +187,7 @@ def test_a_reopening_withdraws_the_seal_of_a_non_acceptance(desk):
     assert desk.service.withdrawn == [(desk.service.documents[0].id, "revoked")]
     assert "已撤销" in desk.read(number)
     assert "现已失效" in desk.verify(number)
-    assert "已加盖" not in desk.verify(number)
+    assert "加盖" not in desk.verify(number)
 
 
 def test_an_erasure_deletes_the_sealed_file(desk):
