@@ -127,7 +127,11 @@ def _copy_files(platform: Platform, copy: Path) -> CopiedFiles:
 def is_store_elsewhere(platform: Platform) -> bool:
     """Whether the operator has chosen another store for files than the state folder."""
     settings = platform.state.read_settings() or os.environ
-    return settings.get("ONEHALL_FILES_URL", "") not in ("", platform.state.files.as_uri())
+    url = settings.get("ONEHALL_FILES_URL", "")
+    own = platform.state.files
+    if url in ("", own.as_uri()):
+        return False
+    return Path(url.removeprefix("file://")).resolve() != own.resolve()
 
 
 def _list_files(folder: Path) -> None:

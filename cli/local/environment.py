@@ -184,7 +184,8 @@ def make_environment(
         **key_variables(secret),
         "ONEHALL_NOTIFY_CLIENT_SECRET": secret["notify-client"],
         "ONEHALL_UPSTREAMS_URL": f"http://{HOST}:{ports['logout-identity']}",
-        "ONEHALL_FILES_URL": state.files.as_uri(),
+        # not `as_uri`, because the store takes escapes such as `%20` literally
+        "ONEHALL_FILES_URL": f"file://{state.files}",
         "ONEHALL_CLAMD": f"{HOST}:{ports['clamd']}",
         # webhooks may be sent to this machine, because people who try them on a local platform receive them here
         "ONEHALL_WEBHOOK_PRIVATE_ADDRESSES": "127.0.0.0/8,::1/128",

@@ -13,7 +13,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from cli.local import broker, database, demo_switch, health_check, monitoring, seed_stamp
+from cli.local import broker, database, demo_switch, health_check, misplaced_files, monitoring, seed_stamp
 from cli.local.console import Failure, LinePrinter, Stopwatch, silent, wait_until
 from cli.local.environment import (
     NONE_IF_EMPTY,
@@ -141,6 +141,7 @@ class Platform:
         """Start the platform, and return when every process can work. The result is False if the platform ran already,
         and True if this call has started it. If a process cannot start, stop all of them and raise `Failure`."""
         with self._starting() as begun_here:
+            misplaced_files.move_home(self.state)
             self._start_servers()
             self._await_database()
             self.migrate()
