@@ -2,14 +2,15 @@
 lost. Nothing else would ever erase them.
 
 To the wrong databases, every file looks like an orphan. So nothing is deleted unless the databases belong together and
-to this store, and nobody has added an orphan for a day, as a platform with other databases would.
+to this store, have an upload that is newer than all orphans, and nobody has added an orphan for a day, as a platform
+with other databases would.
 """
 
 from __future__ import annotations
 
 from contextlib import closing
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any, Final
 
 import click
@@ -29,6 +30,7 @@ MIN_AGE: Final = timedelta(days=1)
 
 _READERS_WITH_FILES: Final = ("notify", "rating")
 _HANDLED_CASES: Final = "SELECT subject FROM inbox_cursor WHERE source = 'cases' AND subject ~ '^[0-9]' LIMIT 1000"
+_LATER_UPLOADS: Final = "SELECT id::text FROM attachments WHERE created_at > %s AND status = 'clean' LIMIT 100"
 
 
 @dataclass(slots=True)
@@ -42,13 +44,16 @@ def report(connect: queries.Connect) -> None:
     """A store that is not back yet does not fail the restore."""
     try:
         store = FileStore.of(FileSettings())  # type: ignore[call-arg]
-        count = len(_survey(store, connect).orphans)
+        survey = _survey(store, connect)
     except (*STORE_ERRORS, ValidationError) as error:
         message = translate("Stored files that no database names were not counted: check ONEHALL_FILES_URL ({error}).")
         click.echo(message.format(error=type(error).__name__))
         return
-    click.echo(translate("Stored files that no database names: {count}.").format(count=count))
-    if count:
+    if survey.completeness.missing:
+        message = translate("The store lacks {missing} of the {needed} files that the databases need.")
+        click.echo(message.format(missing=survey.completeness.missing, needed=survey.completeness.needed))
+    click.echo(translate("Stored files that no database names: {count}.").format(count=len(survey.orphans)))
+    if survey.orphans:
         click.echo(
             translate("When you no longer need the previous databases, run `onehall after-restore --delete-orphans`.")
         )
@@ -61,7 +66,8 @@ def delete(connect: queries.Connect) -> None:
         survey = _survey(store, connect)
         if survey.orphans:
             _require_own_store(survey)
-            _require_old(store, survey.orphans)
+            last_write = _require_old(store, survey.orphans)
+            _require_later_upload(store, connect, last_write)
         for file_id in survey.orphans:
             store.remove(file_id)
     except STORE_ERRORS as error:
@@ -104,6 +110,7 @@ def _require_one_platform(connect: queries.Connect) -> None:
 
 def _select(connect: queries.Connect, service: str, statement: str, *values: Any) -> list[str]:
     with closing(connect(service)) as connection, connection.cursor() as cursor:
+        cursor.execute("SET LOCAL statement_timeout = 0")
         cursor.execute(statement, values)
         return [value for (value,) in cursor.fetchall()]
 
@@ -119,12 +126,28 @@ def _require_own_store(survey: _Survey) -> None:
         )
 
 
-def _require_old(store: FileStore, orphans: list[str]) -> None:
+def _require_old(store: FileStore, orphans: list[str]) -> datetime:
+    """Return when the newest orphan was written."""
+    last_write = datetime.fromtimestamp(0, UTC)
     for file_id in orphans:
-        written_at = store.find_last_write(file_id)
-        if written_at and clock.now() - written_at < MIN_AGE:
+        last_write = max(last_write, store.find_last_write(file_id) or last_write)
+        if clock.now() - last_write < MIN_AGE:
             message = translate(
                 "no database names {file}, which is less than a day old. Run this again tomorrow. If that does not "
                 "help, a platform with other databases uses this store. Nothing was deleted"
             )
             raise click.ClickException(message.format(file=file_id))
+    return last_write
+
+
+def _require_later_upload(store: FileStore, connect: queries.Connect, last_write: datetime) -> None:
+    """The databases that a restore has replaced fit the store too, and on a holiday nobody uploads for a day."""
+    uploads = _select(connect, "cases", _LATER_UPLOADS, last_write)
+    if not any(store.has_file(file_id) for file_id in uploads):
+        raise click.ClickException(
+            translate(
+                "the databases have no upload that is newer than the orphans, so they may not be those that the "
+                "platform uses. Check their URLs, and run this again after somebody has uploaded a file. Nothing was "
+                "deleted"
+            )
+        )

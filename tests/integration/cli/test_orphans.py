@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shutil
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
@@ -123,6 +124,22 @@ def test_nothing_is_deleted_with_an_empty_or_a_new_database(site: Site, servers:
     with new_database(servers, service) as url:
         site.use_database(service, url)
         assert "no case in common" in site.fail_to_delete()
+
+
+def test_nothing_is_deleted_with_the_previous_databases_after_a_holiday(site: Site) -> None:
+    """To them, all uploads since the restore are orphans."""
+    site.execute("cases", "UPDATE attachments SET created_at = now() - interval '9 days'")
+    assert "no upload" in site.fail_to_delete()
+    # a copy of the databases that is used with another store
+    site.execute("cases", _ATTACH, str(uuid4()))
+    assert "no upload" in site.fail_to_delete()
+
+
+def test_files_that_the_store_lacks_are_counted(site: Site) -> None:
+    restore = ("after-restore", "2027-01-02T03:00:00Z")
+    assert "The store lacks" not in run_command(site.settings, *restore)
+    shutil.rmtree(site.documents[0])
+    assert "The store lacks 1 of the 3 files" in run_command(site.settings, *restore)
 
 
 def test_nothing_is_deleted_from_another_platforms_store(site: Site) -> None:
