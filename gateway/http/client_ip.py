@@ -114,11 +114,12 @@ def _is_trusted(ip: str, proxies: Sequence[Network]) -> bool:
 def _parsed(text: str) -> IPv4Address | IPv6Address | None:
     # some proxies write `[2001:db8::1]:443`, `192.0.2.1:443` or `::ffff:192.0.2.1:443`, or quote as in RFC 7239
     host = text.strip('"')
-    before_port = host.rpartition(":")[0]
+    before_last_colon = host.rpartition(":")[0]
     if host.startswith("["):
         host = host[1:].partition("]")[0]
-    elif "." in before_port:
-        host = before_port
+    elif "." in before_last_colon:
+        # dotted digits end an address, so what follows them is a port
+        host = before_last_colon
     try:
         return parse_ip(host)
     except ValueError:

@@ -39,15 +39,17 @@ def list_highlights(sheet: SheetReader, rows: Sequence[SheetRow]) -> Iterator[Un
 
 def _list_drawings(drawings: Iterable[Drawing]) -> Iterator[UnreadColumn]:
     """A text box has no tick that leaves out a row, because the row at its top edge need not be the one it means."""
-    lines: dict[str, set[int]] = {}
+    lines_by_text: dict[str, set[int]] = {}
     for drawing in drawings:
-        own = lines.setdefault(show_cell(drawing.text), set())
+        lines = lines_by_text.setdefault(show_cell(drawing.text), set())
         if drawing.line:
-            own.add(drawing.line)
-    if "" in lines:
-        yield UnreadColumn("", "", [Value("", None, sorted(lines.pop("")))], "pictures")
-    values = [Value(text, None, sorted(numbers)) for text, numbers in lines.items()]
-    yield UnreadColumn("", "", sorted(values, key=lambda value: not value.is_urgent), "text-boxes")
+            lines.add(drawing.line)
+    values = [Value(text, None, sorted(lines)) for text, lines in lines_by_text.items()]
+    pictures = [value for value in values if not value.text]
+    text_boxes = [value for value in values if value.text]
+    if pictures:
+        yield UnreadColumn("", "", pictures, "pictures")
+    yield UnreadColumn("", "", sorted(text_boxes, key=lambda value: not value.is_urgent), "text-boxes")
 
 
 def _list_comments(sheet: SheetReader, rows: Sequence[SheetRow]) -> Iterator[UnreadColumn]:
