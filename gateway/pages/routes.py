@@ -22,6 +22,7 @@ from gateway.pages.account import (
     security,
     sessions,
     unsubscribe,
+    wechat_link,
 )
 from gateway.pages.additions import many_services, one_service
 from gateway.pages.admin import (
@@ -220,6 +221,7 @@ for part in (
     contact_details,
     notification_preferences,
     unsubscribe,
+    wechat_link,
 ):
     _add(part.router)
 page_router: APIRouter

@@ -659,5 +659,7 @@ secret:
   - GET /not-me/{code}
   - GET /unsubscribe/{token}
   - POST /unsubscribe/{token}
+  - GET /account/wechat/{sealed}
+  - POST /account/wechat/{sealed}
   - POST /callbacks/sms/{provider}/{secret}
   - POST /callbacks/sms/{provider}/{secret}/replies

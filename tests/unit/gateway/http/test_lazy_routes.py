@@ -1,5 +1,6 @@
 """A route is built at its first request, so only a test finds a wrong one before a visitor does."""
 
+import re
 from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
 
@@ -9,6 +10,7 @@ from fastapi.testclient import TestClient
 from gateway.http.lazy_routes import LazyRoute, Router
 from gateway.http.routing import RouteIndex, with_prefix
 from gateway.server.app import ROUTE_INDEX
+from tests.support.repository import ROOT
 from tests.support.servers.processes import SLOW
 
 
@@ -20,6 +22,13 @@ def test_every_route_can_be_built_and_has_the_attributes_of_the_real_one():
         # `with_prefix` changes these
         for name in vars(built).keys() - {"path", "path_regex", "path_format", "param_convertors"}:
             assert getattr(route, name) == getattr(built, name), (route.path, name)
+
+
+def test_the_routes_of_every_module_are_served():
+    served = {route.endpoint.__module__ for route in ROUTE_INDEX.routes}
+    for file in (ROOT / "gateway").rglob("*.py"):
+        if re.search(r"^@router\.(get|post)\(", file.read_text(encoding="utf-8"), re.MULTILINE):
+            assert ".".join(file.relative_to(ROOT).with_suffix("").parts) in served
 
 
 def test_only_the_requested_route_is_built_and_only_once():
