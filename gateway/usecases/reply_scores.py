@@ -69,7 +69,9 @@ def read_score(text: str) -> ScoredReply | None:
         return ScoredReply(score)
     if not found["points"] and _is_another_number(found["words"]):
         return None
-    if not _do_words_agree(score, found["words"].strip(_PUNCTUATION), has_points=bool(found["points"])):
+    # 分 may begin a word, as in 1分钱没花, so it is a unit only if a break follows
+    has_points = bool(found["points"]) and not found["words"][0].isalnum()
+    if not _do_words_agree(score, found["words"].strip(_PUNCTUATION), has_points=has_points):
         return None
     return ScoredReply(score, _as_comment(text))
 
@@ -90,7 +92,7 @@ def _is_another_number(words: str) -> bool:
 
 
 def _do_words_agree(score: int, words: str, *, has_points: bool) -> bool:
-    """After `1分`, words agree unless they say the opposite. After a bare digit, they must say the same."""
+    """After `1分，`, words agree unless they say the opposite. Otherwise they must say the same."""
     is_dissatisfied = bool(_DISSATISFIED.search(words))
     blames = is_dissatisfied or bool(_BLAME.search(words))
     # 不满意 contains 满意
