@@ -21,6 +21,10 @@ class PageLink:
     query: dict[str, str] = field(default_factory=dict)
 
 
+ASK_US: Final = PageLink("/messages/new")
+"""Where a referral leads that has neither a page nor a site of its own."""
+
+
 def to_query(words: str) -> str | None:
     return _STAGE_QUERIES.get(words, words) or None
 
@@ -45,4 +49,4 @@ def find_referral_page(referral: dict[str, Any]) -> PageLink | None:
         return PageLink("/progress")
     if referral["site"]:
         return None
-    return PageLink("/messages/new")
+    return ASK_US

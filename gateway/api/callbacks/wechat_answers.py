@@ -12,7 +12,7 @@ from typing import Any, Final
 from urllib.parse import quote, urlencode
 
 from gateway.i18n import Catalogue
-from gateway.usecases.service_search import find_referral_page, search_services
+from gateway.usecases.service_search import ASK_US, find_referral_page, search_services
 from gateway.web.search_params import shorten
 from gateway.web.state import GatewayState
 from onehall.contracts.errors import ServiceError
@@ -74,15 +74,20 @@ class Answers:
         return self._link(self.translate.pick(card["name"]), self._url(f"/items/{card['code']}"))
 
     def _describe_referral(self, referral: dict[str, Any]) -> str:
-        url = referral["site"]
-        if page := find_referral_page(referral):
-            url = self._url(page.path)
-            if page.query:
-                url += f"?{urlencode(page.query)}"
         details = (self.translate.pick(referral["office"]), self.translate.pick(referral["how"]), referral["phone"])
-        lines = [self._link(self.translate.pick(referral["name"]), url)]
+        lines = [self._name_referral(referral)]
         lines += [_as_text(detail, _MAX_HOW) for detail in details if detail]
         return "\n".join(lines)
+
+    def _name_referral(self, referral: dict[str, Any]) -> str:
+        name, page = self.translate.pick(referral["name"]), find_referral_page(referral)
+        if page is None:
+            return self._link(name, referral["site"])
+        if page == ASK_US:
+            # a link with the name of a service would promise its form
+            return _as_text(name, _MAX_NAME)
+        query = f"?{urlencode(page.query)}" if page.query else ""
+        return self._link(name, self._url(page.path + query))
 
     def _url(self, path: str) -> str:
         return self.state.settings.base_url + path

@@ -74,6 +74,12 @@ def test_the_everyday_questions_find_what_the_search_page_finds(search):
             assert list_links(reply)[0] == f"{BASE}/items/{question['right']}", question
 
 
+def test_what_another_office_does_on_paper_is_named_without_a_link(search):
+    reply = ask(search, "我想办身份证")
+    assert reply.splitlines()[1] == "补领、换领身份证"
+    assert list_links(reply) == ENDING
+
+
 def test_a_complaint_is_led_to_its_form_and_its_text_stays_out_of_the_reply(search, caplog):
     caplog.set_level("DEBUG", "gateway")
     reply = ask(search, "我要投诉，张三丰态度太差")
