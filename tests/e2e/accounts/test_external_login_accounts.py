@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import html
 import re
 import secrets
 from collections.abc import Callable, Iterable, Iterator
@@ -15,6 +14,7 @@ from cli.local.platform import Platform
 from services.identity.demo_external_logins import ZHELIBAN, logins
 from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
 from tests.support.e2e.sent_messages import sent_texts as texts_to
+from tests.support.e2e.visitor import Visitor
 from tests.support.servers.processes import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.replicated("identity")]
@@ -23,35 +23,6 @@ NAME, PHONE = "王小明", "+8613900001001"
 BUTTON = "Sign in with Zheliban"
 PASSWORD = "blauer Regenschirm am Montag"
 SECURITY = "/account/security"
-
-
-class Visitor:
-    """Follows links and sends forms, as a browser without scripts does."""
-
-    def __init__(self, client: httpx2.Client) -> None:
-        self._client = client
-
-    def open(self, path: str) -> str:
-        return self._show(self._client.get(path))
-
-    def follow(self, text: str) -> str:
-        (href,) = re.findall(rf'<a [^>]*href="([^"]+)"[^>]*>{text}</a>', self.page.text)
-        return self._show(self._client.get(self.page.url.join(html.unescape(href))))
-
-    def send(self, path: str, **typed: str) -> str:
-        """Send the last form of this page that posts to `path`, with its hidden fields."""
-        forms = re.findall(rf'<form [^>]*action="({path}(?:\?[^"]*)?)"(.*?)</form>', self.page.text, re.DOTALL)
-        action, form = forms[-1]
-        hidden = {
-            name: html.unescape(value) for name, value in re.findall(r'"hidden" name="(\w+)" value="(.*?)"', form)
-        }
-        return self._show(self._client.post(html.unescape(action), data=hidden | typed))
-
-    def _show(self, page: httpx2.Response) -> str:
-        """Keep the page that is shown now, and return its path."""
-        assert page.status_code == 200, page.text
-        self.page = page
-        return page.url.path
 
 
 @pytest.fixture
