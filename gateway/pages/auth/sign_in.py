@@ -157,6 +157,8 @@ def _sign_in_page(
         )
     else:
         add_phone = _add_phone(not_fresh, target)
+    if not notice and authorization.get("was_silent"):
+        notice = page.translate("sign-in.after-silent")
     in_wechat = is_wechat(page.request.headers.get("user-agent"))
     return page.render(
         "auth/login.html" if owner is None or owner["has_password"] else "auth/login_confirm.html",

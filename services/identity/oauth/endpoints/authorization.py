@@ -159,6 +159,8 @@ def _login_page(provider: Provider, auth_request: AuthorizationRequest, signed_i
     )
     if signed_in is not None and required.demands_login and login_buttons.any_exist(provider.session):
         page["owner"] = get_reauthentication_methods(provider.tx, signed_in.account)
+    if signed_in is not None and SILENT in signed_in.amr:
+        page["was_silent"] = True
     return page
 
 

@@ -138,7 +138,8 @@ def test_a_token_for_a_mandate_keeps_the_limits(driver, person):
 
 
 def test_level_3_asks_for_the_usual_sign_in_and_not_for_a_counter(driver, person):
-    assert offered(driver.authorize("web", claims=LEVEL_3)) == []
+    page = driver.authorize("web", claims=LEVEL_3)
+    assert (offered(page), page["was_silent"]) == ([], True)
     assert driver.refused("web", claims=LEVEL_3, prompt="none")["error"] == "login_required"
     assert "code" in returned(driver.authorize("web", acr_values="3", prompt="none"))
     change_account(driver, "assurance = 2")

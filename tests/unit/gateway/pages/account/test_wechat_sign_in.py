@@ -8,7 +8,7 @@ import pytest
 
 from onehall.contracts.errors import SignInTooOld
 from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, REQUEST, opened
-from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client, web_session
+from tests.support.gateway.fakes import CASE, FILE, FakeRpc, GatewayClient, bearer, make_gateway_client, web_session
 from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
 
 IN_WECHAT = "Mozilla/5.0 (Linux; Android 14) Chrome/130.0 Mobile Safari/537.36 MicroMessenger/8.0.50"
@@ -109,3 +109,16 @@ def test_the_link_from_the_chat_switches_on_notifications_once_it_is_confirmed()
     assert rpc.of("identity.add_endpoint") == []
     assert gateway.post(link, headers=FORM).headers["location"] == "/inbox/browsers"
     assert rpc.of("identity.add_endpoint") == [("secret", "wechat", {"endpoint": "wang"}, "WeChat")]
+
+
+@pytest.mark.parametrize("path", ["/offers", f"/cases/{CASE['number']}"])
+@pytest.mark.parametrize("amr", [["pwd"], ["fed", "silent"]])
+def test_a_notified_offer_or_answer_leads_to_the_usual_sign_in_before_a_counter(path, amr):
+    answers = {
+        "identity.get_web_session": web_session(amr=amr),
+        "cases.get_offer_page": {"may_see": False, "offers": [], "form": None},
+        "cases.get_case_file": FILE | {"result": {"form": "answer", "withheld": "level"}},
+    }
+    page = signed_in(FakeRpc(answers)).get(path, headers=EN)
+    assert page.status_code == 200
+    assert (f'href="/login/start?fresh=true&amp;next={path}"' in page.text) == ("silent" in amr)
