@@ -7,7 +7,7 @@ from gateway.api.cases import archive, cases, notification_status, progress
 from gateway.api.casework import answer_changes, applicant_questions, notes, second_officer_confirmation, step_records
 from gateway.api.counter import identity_assurance, presence_proofs
 from gateway.api.department import standard_texts, statistics, subscriptions, webhooks
-from gateway.api.documents import declarations, documents, evidence, form_prints, resumable_uploads
+from gateway.api.documents import declarations, documents, evidence, form_prints, objections, resumable_uploads
 from gateway.api.feedback import messages, rectifications
 from gateway.api.filing import drafts, service_items, shared_lists
 from gateway.api.halls import halls, tickets
@@ -40,6 +40,7 @@ ROUTERS = tuple(
         form_prints,
         declarations,
         evidence,
+        objections,
         resumable_uploads,
         ratings,
         encounters,

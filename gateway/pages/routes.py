@@ -107,6 +107,7 @@ from gateway.pages.documents import (
     evidence,
     evidence_requests,
     form_prints,
+    objections,
     phone_upload,
     preview,
     resumable_uploads,
@@ -241,6 +242,7 @@ for page_router in (
     applicant_calls.router,
     evidence.on_case,
     evidence.own,
+    objections.router,
     rectifications.of_case,
     account_management.router,
     account_management.closed,
@@ -309,6 +311,7 @@ _add(certificates.router, APP_CHANNEL.base)
 for channel in (APP_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL):
     _add(progress_by_code.codes, channel.base)
     _add(evidence.on_case, channel.base)
+    _add(objections.router, channel.base)
     _add(registry_prefill.router, channel.base)
 # without ratings, since nobody can rate for somebody else
 for part in (

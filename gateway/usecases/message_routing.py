@@ -97,7 +97,7 @@ async def _competent_for(items: Items, text: str) -> dict[str, Any] | None:
         and _takes_message(found["items"][0], bool(found.get("uncertain")))
     ):
         return _office_of(found["items"][0])
-    return await _find_front_office(items)
+    return await find_front_office(items)
 
 
 def _takes_message(item: dict[str, Any], is_uncertain: bool) -> bool:
@@ -107,7 +107,7 @@ def _takes_message(item: dict[str, Any], is_uncertain: bool) -> bool:
     return not _is_closed(item["department"])
 
 
-async def _find_front_office(items: Items) -> dict[str, Any] | None:
+async def find_front_office(items: Items) -> dict[str, Any] | None:
     """Return the department that gets messages for which no other one was found: the one with which most services can
     be filed online, since it has staff who read and forward messages. Until a city has such a service, it is the
     first department of its directory. Only the first page counts, which has the everyday services, and guides only if

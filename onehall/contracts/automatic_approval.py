@@ -19,6 +19,7 @@ REASONS: Final = (
     "upload",
     "differs",
     "not-compared",
+    "disputed",
     "situation",
     "paper-licence",
     "condition",

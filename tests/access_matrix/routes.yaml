@@ -119,6 +119,7 @@ routes:
   POST /api/v1/cases/{number}/declarations/check: {names: result, may: officers, sends: {outcome: confirmed}}
   GET /api/v1/cases/{number}/evidence: {names: case evidence}
   POST /api/v1/cases/{number}/evidence/{document}: {names: evidence, may: citizen counter, sends: {action: use}}
+  POST /api/v1/cases/{number}/evidence/{document}/objection: {names: evidence, may: citizen counter, sends: {fields: [x]}}
   GET /api/v1/cases/{number}/notices/{sequence}: {names: case-notice}
   GET /api/v1/cases/{number}/notices/{sequence}/sealed: {names: case-notice}
   GET /api/v1/cases/{number}/result: {names: result}
@@ -151,6 +152,7 @@ routes:
   POST /api/v1/drafts/{draft}/renewal: {names: draft draft-of-partner}
   POST /api/v1/drafts/{draft}/submission: {names: draft, sends: {declarations: []}}
   POST /api/v1/drafts/{draft}/evidence: {names: draft, sends: {documents: {unknown: null}}}
+  POST /api/v1/drafts/{draft}/evidence/{document}/objection: {names: draft, sends: {fields: [x]}, spared: nothing was fetched for it}
   GET /api/v1/drafts/{draft}/forms/{document}/print: {names: draft, spared: its service has no form that is filled in online}
   GET /api/v1/drafts/{draft}/documents: {names: draft draft-of-partner}
   PATCH /api/v1/drafts/{draft}/documents: {names: draft, sends: {absent: {}}}
@@ -267,6 +269,8 @@ routes:
   POST /cases/{number}/correct/move-document: {names: case-to-correct, sends: {_move: x x}}
   POST /cases/{number}/move-document: {names: case-to-correct, sends: {_move: x x}, tells: whom-to-ask}
   POST /cases/{number}/evidence/{document}: {names: evidence, may: citizen counter, sends: {act: use}}
+  GET /cases/{number}/evidence/{document}/objection: {names: evidence, may: citizen counter}
+  POST /cases/{number}/evidence/{document}/objection: {names: evidence, may: citizen counter, sends: {fields: x}}
   POST /cases/{number}/progress-code: {names: case, may: citizen counter, sends: {wish: renew}}
   GET /cases/{number}/progress.svg: {names: case, may: citizen counter}
   GET /cases/{number}/rating.svg: {names: case, may: citizen counter}
@@ -353,6 +357,8 @@ routes:
   POST /drafts/{draft}/documents/{document}: {names: draft, sends: {file: scan.txt}}
   POST /drafts/{draft}/remove-document: {names: document-of-draft, sends: {_remove: "{file}"}, once: true}
   POST /drafts/{draft}/earlier/{document}: {names: draft}
+  GET /drafts/{draft}/evidence/{document}/objection: {names: draft, spared: nothing was fetched for it}
+  POST /drafts/{draft}/evidence/{document}/objection: {names: draft, spared: nothing was fetched for it}
   GET /drafts/{draft}/check: {names: draft}
   POST /drafts/{draft}/check: {names: draft, sends: {item: residence-permit}}
   POST /drafts/{draft}/check/documents/{document}: {names: draft, sends: {file: scan.txt}}

@@ -18,9 +18,9 @@ until an officer asks for it."""
 
 class ErasurePlace(TypedDict):
     """Where an erased file or text stood, and since when. `kind` is `file`, `entry` (of the history, with `sequence`
-    and `event`), `approval-reason`, `absence` (why a document is lacking), `answer`, `person` (who is named beside
-    the form), `result` (with its number), `result-file`, or the kind of an internal entry. `name` is that of a file's
-    document or step. `field` and `title` name a question, or a field of a result."""
+    and `event`), `approval-reason`, `absence` (why a document is lacking), `objection`, `answer`, `person` (who is
+    named beside the form), `result` (with its number), `result-file`, or the kind of an internal entry. `name` is that
+    of a file's document or step. `field` and `title` name a question, or a field of a result."""
 
     kind: str
     at: str

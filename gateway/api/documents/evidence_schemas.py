@@ -8,7 +8,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from chassis.domain.responses import LanguageText
+from chassis.domain.responses import LanguageText, objections
 from chassis.domain.responses.documents import ChoiceView, RecordTerms
 from gateway.api.item_schemas import NamedItem
 from gateway.api.response_models import describes
@@ -127,7 +127,17 @@ class ChosenDocuments(Body):
     )
 
 
+@describes(objections.DisputedField)
+class DisputedField(BaseModel): ...
+
+
+@describes(objections.ObjectionView)
+class Objection(BaseModel):
+    """What the applicant says is wrong in a fetched document or record."""
+
+
 class CheckedEvidence(Evidence):
+    objection: Objection | None = Field(default=None, description="it stays if the document is declined or replaced")
     choices: list[DocumentChoice] | None = Field(default=None, description="only for a linked document")
     is_from_register: bool | None = Field(default=None, description="true if only a register was asked")
     is_record: bool | None = Field(default=None, description="true for the applicant's own record in a register")

@@ -49,6 +49,8 @@ requests:
   confirm_forms: {confirmations: [application]}
   record_check: {outcome: confirmed}
   decide_on_evidence: {action: consent}
+  object_in_draft: {note: 纸质证上是2008年5月20日}
+  object_in_case: {note: 纸质证上是2008年5月20日}
   answer: {number: *number, result: provided, fields: {full_name: 陈晓明}}
   rate_case: &rating {score: 5, comment: 办得很快。}
   change_rating: {score: 4}

@@ -25,7 +25,7 @@ async def gather(calls: Calls) -> dict[str, Any]:
     API returns the rest, or null if there is no more. `messages` are those of the inbox, and `written_messages` those
     to departments. `proofs` has `next`, too, and is null for somebody who may not read records.
 
-    Each page of the list of cases takes two RPCs. That makes 148 RPCs for the largest file, and 15 for nearly
+    Each page of the list of cases takes two RPCs. That makes 149 RPCs for the largest file, and 16 for nearly
     everybody.
     """
     # this RPC comes first: it checks whether the caller may have the data, and adds an entry to the access log
@@ -41,6 +41,7 @@ async def gather(calls: Calls) -> dict[str, Any]:
         "preferences": calls.call(notify.get_preferences),
         "certificates": _pages(lambda cursor: calls.call(cases.list_certificates, cursor, PAGE_SIZE)),
         "evidence": _pages(lambda cursor: calls.call(cases.list_own_evidence, cursor, PAGE_SIZE, True)),
+        "objections": calls.call(cases.list_own_objections),
         "proofs": _pages(lambda cursor: calls.call(cases.list_own_proofs, cursor)),
         "reminders": calls.call(cases.get_own_reminders),
         "offers": calls.call(cases.get_own_offers),

@@ -17,7 +17,7 @@ from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict, result_edits, withholding
 from gateway.pages.cases.held_licence import describe_restored
 from gateway.pages.documents.attachments import HANDED_IN, document_names
-from gateway.pages.documents.evidence import fetched
+from gateway.pages.documents.evidence import fetched, list_disputed
 from gateway.pages.documents.missing_certificate_photo import WITH_PHOTO
 from gateway.pages.forms.repeating_groups import group_of
 from gateway.web.page import text_in
@@ -518,7 +518,8 @@ def _list_requestable(action: str, file: CaseFile, translate: Catalogue) -> list
     chosen = {
         found["document"] for found in file["evidence"] if "choices" in found and found["origin"] == "certificate"
     }
-    return [("missing", code, names.get(code, code)) for code in given if code not in fetched(file) - chosen]
+    settled = fetched(file) - chosen - list_disputed(file)
+    return [("missing", code, names.get(code, code)) for code in given if code not in settled]
 
 
 def _thing_again(named: dict[str, Any], item: dict[str, Any], translate: Catalogue) -> tuple[str, str, str]:

@@ -72,9 +72,9 @@ def list_groups(
     if common["online_forms"]:
         groups.append([Sheet("online-forms", translate("staff-case.online-forms"))])
     if common["evidence"]:
-        # a record is what the decision rests on, so it is on top
-        has_record = any(evidence["record"] for evidence in common["evidence"])
-        groups.insert(0 if has_record else len(groups), [Sheet("evidence", translate("evidence.title-staff"))])
+        # a record is what the decision rests on, so it is on top. Nor may an objection be overlooked
+        is_first = any(evidence["record"] or evidence["objection"] for evidence in common["evidence"])
+        groups.insert(0 if is_first else len(groups), [Sheet("evidence", translate("evidence.title-staff"))])
     return groups
 
 

@@ -14,6 +14,7 @@ from contextlib import suppress
 from dataclasses import replace
 from types import MappingProxyType
 from typing import Any, Final
+from urllib.parse import quote
 
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
@@ -162,6 +163,10 @@ async def _fetch_documents(page: Page, draft: str, item: dict[str, Any], posted:
         await _save(page, draft, item, posted)
     except DraftChanged as error:
         return await _show_changed(page, draft, _ticks_in(posted), error)
+    if document := page.request.query_params.get("wrong"):
+        return RedirectResponse(
+            f"{draft_url(page, draft)}/evidence/{quote(document, safe='')}/objection?from=form", 303
+        )
     message = await choose_documents(page, draft, posted)
     opened = await open_draft(page, draft)
     # a record may have filled in answers

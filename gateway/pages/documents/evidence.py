@@ -78,6 +78,9 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
     for evidence in file["evidence"]:
         # the case was reopened, so the document can be requested again
         status = "wanted" if evidence["status"] == "ended" and is_open else evidence["status"]
+        objection = evidence.get("objection")
+        if objection and status in ("wanted", "ended"):
+            status = "declined"
         if evidence.get("is_record"):
             status = "unchecked" if status == "wanted" else status
         if status in ("wanted", "ended") and not (is_own and is_open):
@@ -106,6 +109,8 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
                 "given": _given(document, item, case["form"], page.translate),
                 "also_for": names_of(evidence["also_for"], page.translate),
                 "may": evidence["may"],
+                "objection": objection,
+                "is_disputable": is_own and is_open and is_disputable(evidence),
                 "choices": describe_choices(evidence.get("choices", ()), item, page.translate),
                 "is_from_register": evidence.get("is_from_register", False),
                 "fault": error or (why_unused(in_vain, page.translate) if in_vain else ""),
@@ -115,6 +120,15 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
             }
         )
     return shown
+
+
+def is_disputable(evidence: Mapping[str, Any]) -> bool:
+    return evidence["status"] in ("provided", "used") and bool(evidence["fields"] or evidence.get("record"))
+
+
+def list_disputed(file: CaseFile) -> set[str]:
+    """Return the documents to which the applicant has objected. They may be handed in, and staff may request them."""
+    return {evidence["document"] for evidence in file["evidence"] if evidence.get("objection")}
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,7 +172,7 @@ def left_to_applicant(file: CaseFile) -> set[str]:
     present = {each["document"]: each["status"] for each in file["evidence"] if "choices" not in each}
     documents = file["item"].get("documents", ())
     external = {each["code"] for each in documents if each.get("source") == "department" and each.get("keys")}
-    return {code for code in external | set(present) if present.get(code) not in FETCHED}
+    return {code for code in external | set(present) if present.get(code) not in FETCHED} | list_disputed(file)
 
 
 def fetched(file: CaseFile) -> set[str]:

@@ -7,14 +7,15 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from starlette.datastructures import FormData
 
 from chassis.domain.responses.documents import BY_UPLOAD, OfferView
 from chassis.domain.responses.drafts import DraftFile
-from gateway.pages.documents.evidence import ShownChoice, contents_of, describe_choices, source_of
+from chassis.domain.responses.objections import ObjectionView
+from gateway.pages.documents.evidence import ShownChoice, contents_of, describe_choices, is_disputable, source_of
 from gateway.pages.documents.records import ShownRecord, describe_copy
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
@@ -39,6 +40,8 @@ class Spared:
     facts: list[tuple[str, str]] = field(default_factory=list)
     undo: str = ""
     record: ShownRecord | None = None
+    objection: ObjectionView | None = None
+    is_disputable: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +107,7 @@ def describe_offers(page: Page, found: DraftFile, errors: Mapping[str, str] | No
             reason = f"waiver.{found['waivers'][document.code]}"
             shown.spared.append(Spared(document.code, name, page.translate(reason)))
         elif offer and offer["is_settled"]:
-            shown.spared.append(_describe_settled(page, item, name, offer))
+            shown.spared.append(_add_objection(_describe_settled(page, item, name, offer), offer))
         elif offer:
             choices = describe_choices(offer["choices"], item, page.translate)
             if (page.acting or page.signed_in).is_verified is False and not page.actor.is_company:
@@ -115,6 +118,13 @@ def describe_offers(page: Page, found: DraftFile, errors: Mapping[str, str] | No
                 is_extra = document.source != "applicant"
                 shown.offered[document.code] = Offered(document.code, name, status, choices, is_extra)
     return shown
+
+
+def _add_objection(spared: Spared, offer: OfferView) -> Spared:
+    evidence = offer["evidence"]
+    if evidence is None:
+        return spared
+    return replace(spared, objection=evidence.get("objection"), is_disputable=is_disputable(evidence))
 
 
 def _describe_settled(page: Page, item: Mapping[str, Any], name: str, offer: OfferView) -> Spared:

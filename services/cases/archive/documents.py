@@ -20,7 +20,7 @@ from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.confirmations import store as confirmations
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.declarations.domain import DECLARATION_TEXTS
-from services.cases.documents.evidence import form_comparison, reading
+from services.cases.documents.evidence import domain, form_comparison, reading
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.domain import USED
 from services.cases.documents.evidence.views import evidence_view
@@ -41,6 +41,7 @@ _ORIGINS: Final[dict[Category, Origin]] = {
 }
 _AS_OF: Final = {"zh-Hans": "数据截至", "zh-Hant": "資料截至", "en": "As of"}
 _AREA: Final = {"zh-Hans": "覆盖范围", "zh-Hant": "涵蓋範圍", "en": "Covers"}
+_OBJECTION: Final = {"zh-Hans": "申请人异议", "zh-Hant": "申請人異議", "en": "The applicant's objection"}
 _CODES_IN_PART: Final = text("SELECT code, code_in_part(:number, code) AS own FROM unnest(:codes) AS code")
 
 
@@ -55,7 +56,9 @@ def collect_documents(
 ) -> list[Document]:
     """`forms` are all versions of the answers, the last one first."""
     item = tx.item(case.item, case.item_version)
-    evidence = _load_used_evidence(tx, case, inventory)
+    stored = evidence_store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
+    used = {found.document for found, _ in stored if found.status == USED}
+    evidence = _describe_evidence(tx, case, stored, inventory)
     declared = _load_declarations(tx, case)
     absent = absences.load_of_cases(tx, [case.number])[case.number]
     seen = documents_seen(history)
@@ -64,7 +67,7 @@ def collect_documents(
     asked = _list_asked(item, forms, named)
     _add_files(tx, case, inventory, attached, asked)
     uploaded = (file["belongs_to"] for file in inventory.files if file["origin"] != "step")
-    records = {ways.UPLOADED: always(uploaded), ways.FETCHED: always(evidence), ways.DECLARED: always(declared)}
+    records = {ways.UPLOADED: always(uploaded), ways.FETCHED: always(used), ways.DECLARED: always(declared)}
     facts = Facts(is_identified=case.is_identified, seen=seen, absent=absent, records=records)
     description = {"documents": list(asked.values())}
     checklist = loaders.complete(tx, CASES, loaders.Application(case.number, case.applicant, description, {}, facts))
@@ -168,9 +171,16 @@ def _load_declarations(tx: Transaction, case: Case) -> dict[str, Declaration]:
     }
 
 
-def _load_used_evidence(tx: Transaction, case: Case, inventory: Inventory) -> dict[str, Evidence]:
-    stored = evidence_store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
-    used = [(evidence, content) for evidence, content in stored if evidence.status == USED]
+def _describe_evidence(
+    tx: Transaction, case: Case, stored: Sequence[tuple[domain.Evidence, domain.Content]], inventory: Inventory
+) -> dict[str, Evidence]:
+    """Of evidence that was not used, only an objection is part of the case file."""
+    used = []
+    for evidence, content in stored:
+        if evidence.status == USED:
+            used.append((evidence, content))
+        elif content.objection:
+            used.append((evidence, domain.Content(objection=content.objection)))
     explanations = form_comparison.reasons_of(tx.session, tx.ciphers.evidence, [evidence for evidence, _ in used])
     by_document: dict[str, Evidence] = {}
     for evidence, content in used:
@@ -190,7 +200,16 @@ def _load_used_evidence(tx: Transaction, case: Case, inventory: Inventory) -> di
         }
         if content.record and reading.can_read_as_department(tx.actor, case):
             by_document[evidence.document]["fields"] = _list_record_fields(content.record)
+        objection = content.objection
+        if objection and (not objection.record_type or reading.can_read_as_department(tx.actor, case)):
+            by_document[evidence.document]["fields"].append(_describe_objection(objection))
     return by_document
+
+
+def _describe_objection(objection: domain.Objection) -> Field:
+    """It is one more field, because archives validate a package against the released schema."""
+    titles = "、".join(field["title"].get("zh-Hans", field["name"]) for field in objection.fields)
+    return _field("objection", "：".join(filter(None, (titles, objection.note))), {"title": _OBJECTION})
 
 
 def _list_record_fields(record: Record) -> list[Field]:

@@ -19,7 +19,7 @@ from services.cases.documents.requirements.checklist import build
 from services.cases.documents.requirements.ways import Facts, always
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
-from services.cases.filing.drafts import offers, prefills, record_offers, signed_prints
+from services.cases.filing.drafts import objections, offers, prefills, record_offers, signed_prints
 from services.cases.rules.validation import field_error
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import COUNTER
@@ -68,6 +68,7 @@ class NewApplication:
         chosen = offers.move_to_cases(tx, self.draft, item, self.answers, self.cases)
         moved = draft_evidence.move_to_cases(tx, self.draft, applicant, item.code, self.cases)
         moved |= record_offers.move_to_cases(tx, self.draft, item, self.answers, self.cases)
+        objections.move_to_cases(tx, self.draft, item, self.answers, self.cases)
         absent = absences.move_to_case(tx, self.draft, applicant, self._resolved, self.joint or self._first_number)
         if self.joint:
             offers.share_with_parts(tx, self.joint, chosen)

@@ -294,6 +294,7 @@ def _merge(ctx: ActionContext) -> None:
         and DEPARTMENT in parties_of(ctx.tx.actor, other)
         and other.id != ctx.ticket.id
         and other.status == domain.OPEN
+        and not store.load(ctx.tx, other.id).is_objection
     )
     if other is None or not is_possible:
         raise InvalidInput([Fault(pointer="/into", rule="merge", value=None)])

@@ -56,6 +56,7 @@ class Message:
     - `competent`: the office outside of the platform that is competent, if no department of the platform is.
     - `is_at_front_office`: no department was found for the message, or the one that had it has given it back. So a
       front office passes it on.
+    - `is_objection`: it disputes a fetched document. The answer is about one person's data, so it is never merged.
     - `own_due_on`, `own_due_stage`: the time limit that a message had when it was merged into another one, or another
       one into it. It has this limit again if the two are separated.
     """
@@ -73,6 +74,7 @@ class Message:
     is_at_front_office: bool = False
     own_due_on: date | None = None
     own_due_stage: int = 0
+    is_objection: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,6 +151,7 @@ def _is_left(action: str, ticket: Ticket, message: Message) -> bool:
     return {
         "hand_on": message.is_at_front_office or not message.is_handed_on,
         "prolong": not message.is_prolonged and ticket.due_stage < OVERDUE,
+        "merge": not message.is_objection,
         "publish": message.publication == WISHED and ticket.outcome not in (REFERRED, WITHDRAWN),
         "refuse_publication": message.publication in (WISHED, PUBLISHED),
         "keep_private": message.publication in (WISHED, PUBLISHED),

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import timedelta
 from typing import Any, Final
 
@@ -111,6 +111,8 @@ def _write(
     begun = tickets.begin(tx, ticket, domain.first_step(written.kind), role="citizen", text=written.text)
     location = (written.latitude, written.longitude, written.address)
     added = Message(begun.id, WISHED if written.is_public else PRIVATE, *location, is_at_front_office=not is_sorted)
+    if message.get("is_objection") is True:
+        added = replace(added, publication=PRIVATE, is_objection=True)
     store.add(tx, added, request_key, request)
     pictures.use(tx, begun, sent)
     emit(tx, begun, MessageReceived)

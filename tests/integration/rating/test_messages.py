@@ -215,6 +215,18 @@ def test_everybody_in_a_merged_message_gets_the_answer(hall):
     assert [hall.see(writer, message)["status"] for writer, message in people] == ["answered", "answered", "open"]
 
 
+def test_an_objection_is_neither_merged_nor_published(hall):
+    _, objection = hall.write(is_objection=True, public=True)
+    _, other = hall.write()
+    with pytest.raises(InvalidInput):
+        hall.act(hall.officer, other, "merge", into=objection["id"])
+    with pytest.raises(ActionNotAllowed):
+        hall.act(hall.officer, objection, "merge", into=other["id"])
+    hall.act(hall.officer, objection, "answer", "It is corrected.")
+    with pytest.raises(ActionNotAllowed):
+        hall.act(hall.officer, objection, "publish")
+
+
 def test_merged_messages_go_with_the_one_that_is_answered(hall):
     (_, first), (writer, second) = hall.write(), hall.write()
     hall.act(hall.officer, second, "merge", into=first["id"])

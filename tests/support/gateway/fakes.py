@@ -338,6 +338,7 @@ DEFAULTS: dict[str, Any] = {
     "cases.get_own_tickets": [],
     "cases.get_offers": {"may_see": True, "offers": []},
     "cases.get_own_offers": [],
+    "cases.list_own_objections": [],
     "cases.list_own_proofs": None,
     "rating.get_encryption": {"encrypts_texts": True},
     "cases.get_own_reminders": [],

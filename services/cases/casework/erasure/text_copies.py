@@ -23,6 +23,7 @@ from services.cases.core.texts import entries, erasure, loader
 from services.cases.core.transaction import Transaction
 from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import step_files
+from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.notices import erasure as notices
 from services.cases.documents.results import store as results
 from services.cases.rules.workflow import states
@@ -133,6 +134,19 @@ def _list_text_questions(step: Step) -> list[str]:
         if question.kind in ("text", "long-text") and name not in deciding:
             names.append(name)
     return sorted(names)
+
+
+def list_objections(tx: Transaction, case: Case) -> Iterator[Copy]:
+    """Only the note is erased. The officer still sees which fields were disputed."""
+    for evidence, content in evidence_store.list_of_case(tx.session, tx.ciphers.evidence, case.number):
+        objection = content.objection
+        if objection and objection.note:
+            place = ErasurePlace(kind="objection", at=objection.at, is_internal=False)
+            erased = replace(objection, note=ERASED)
+            erase = partial(evidence_store.save_objection, tx.session, tx.ciphers.evidence, evidence.id, erased)
+            # a new objection gets a new key, so that a waiting request never erases another text
+            at = datetime.fromisoformat(objection.at)
+            yield Copy(f"{evidence.id}.{int(at.timestamp())}", at, place, (objection.note,), erase)
 
 
 def _list_absences(tx: Transaction, case: Case) -> Iterator[Copy]:

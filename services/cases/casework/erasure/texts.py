@@ -9,7 +9,7 @@ from chassis.domain.text_placeholders import ERASED, UNREADABLE
 from services.cases.casework.erasure import answer_copies, result_copies
 from services.cases.casework.erasure.access import is_upgraded
 from services.cases.casework.erasure.protection import load_protection
-from services.cases.casework.erasure.text_copies import Copy, list_copies
+from services.cases.casework.erasure.text_copies import Copy, list_copies, list_objections
 from services.cases.casework.result_entries import store as result_entries
 from services.cases.core.second_officer import store as second_officer
 from services.cases.core.transaction import Transaction
@@ -58,6 +58,7 @@ def _list_all_copies(tx: Transaction, case: Case) -> list[Copy]:
     copies = list_copies(tx, case)
     if not is_upgraded(tx):
         return copies
+    copies += list_objections(tx, case)
     issued = results.list_of_case(tx.session, tx.ciphers.results, case.number)
     protection = load_protection(tx, case, issued)
     in_force: set[str] = set()

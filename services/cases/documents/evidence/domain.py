@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
+from chassis.domain.responses.objections import DisputedField
 from chassis.domain.responses.records import Record
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 
@@ -179,6 +180,16 @@ class Evidence:
 
 
 @dataclass(frozen=True, slots=True)
+class Objection:
+    """What the applicant says is wrong. With `record_type` it is read like that record, also after the copy is gone."""
+
+    fields: list[DisputedField]
+    note: str = field(repr=False)
+    at: str
+    record_type: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class Content:
     """The content of evidence: personal data, which is encrypted in the database, and the `keys` of the search.
 
@@ -191,6 +202,8 @@ class Content:
     reason: str | None = field(default=None, repr=False)
     asked_by: str | None = field(default=None, repr=False)
     is_lost: bool | None = None
+    objection: Objection | None = field(default=None, repr=False, kw_only=True)
+    """It has a column of its own, which saving or deleting the content does not change."""
     record_type: str | None = None
     """The type of a register's record, from the consent on."""
     record: Record | None = field(default=None, repr=False)
@@ -305,6 +318,10 @@ def decided(evidence: Evidence, act: str, today: date) -> Evidence:
 def can_correct(evidence: Evidence) -> bool:
     """Return whether the applicant may correct their form with this evidence."""
     return evidence.status in (PROVIDED, USED)
+
+
+def can_dispute(evidence: Evidence, content: Content) -> bool:
+    return evidence.status in (PROVIDED, USED) and bool(content.fields or content.record)
 
 
 def require_correcting(evidence: Evidence, today: date) -> None:

@@ -271,6 +271,8 @@ def _give(
     own = domain.shared(own, other)
     narrowed = replace(content, fields=allowed.narrow(content.fields))
     store.save_content(tx.session, tx.ciphers.evidence, own.id, narrowed)
+    if content.objection:
+        store.save_objection(tx.session, tx.ciphers.evidence, own.id, content.objection)
     store.share_consent(tx.session, own.id, other.id, tx.now)
     _wait(tx.session, own, other)
     enter_fetched(tx, case, own, actor, joint=case.joint)

@@ -134,7 +134,12 @@ def evidence_of(
         shown.append(seen | {"check": form_comparison.view(compared, item.description, reasons.get(evidence.id))})
     _add_choices(tx, [view for view in shown if sources[view["document"]].is_linked], choices)
     has_certificate = any(choice.certificate for found in choices.values() for choice in found)
-    if has_certificate or any(each["fields"] or each["reason"] or each["check"]["reason"] for each in shown):
+    is_disputed = any("objection" in view for view in shown)
+    if (
+        has_certificate
+        or is_disputed
+        or any(each["fields"] or each["reason"] or each["check"]["reason"] for each in shown)
+    ):
         access_log.log_access(tx, case, access.EVIDENCE, purpose)
     return records + shown
 

@@ -65,9 +65,14 @@ def describe(tx: Transaction, evidence: Evidence, content: Content, case: Case |
     view = views.evidence_view(evidence, Content(is_lost=content.is_lost), tx.catalogue, [], is_shown=True)
     view |= {"source_name": tx.catalogue.department_name(evidence.source) or view["source_name"], "is_record": True}
     if content.record is None:
+        objection = content.objection
+        if objection and reading.open_copy(tx, evidence, Content(record_type=objection.record_type), case):
+            view["objection"] = views.objection_view(objection)
         return view
     if not reading.open_copy(tx, evidence, content, case):
         return view | {"is_withheld": True}
+    if content.objection:
+        view["objection"] = views.objection_view(content.objection)
     record = content.record
     if tx.actor.subject == evidence.applicant:
         record = mask_number(record)
@@ -94,8 +99,10 @@ def list_of_case(tx: Transaction, case: Case, form: Mapping[str, Any], purpose: 
         blank |= {"is_record": True, "is_from_register": True, "also_for": [], "choices": []}
         if code in stored and stored[code][0].status == domain.USED:
             shown.append(blank | describe(tx, *stored[code], case))
+        elif code in stored and "objection" in (disputed := describe(tx, *stored[code], case)):
+            shown.append(blank | disputed)
         elif is_staff and document.is_extra and code in asked:
             shown.append(blank)
-    if is_staff and any("record" in view for view in shown):
+    if is_staff and any("record" in view or "objection" in view for view in shown):
         access_log.log_access(tx, case, access.EVIDENCE, purpose)
     return shown

@@ -13,7 +13,14 @@ from chassis.util import clock
 from chassis.util.poll_intervals import scaled
 from onehall.contracts.envelope import Envelope
 from services.cases.core.base import CasesBase, rpc_in_transaction
-from services.cases.documents.evidence import applicant_decisions, bus_answers, consent, joint_sharing, metrics
+from services.cases.documents.evidence import (
+    applicant_decisions,
+    bus_answers,
+    consent,
+    joint_sharing,
+    metrics,
+    objections,
+)
 from services.cases.documents.evidence import commands as evidence_commands
 from services.cases.documents.evidence import queries as evidence_queries
 from services.cases.documents.evidence import store as evidence_store
@@ -65,6 +72,7 @@ class EvidenceEntrypoints(CasesBase):
             return applicant_decisions.correct_form(tx, number, document, fields, versions)
 
     list_own_evidence = rpc_in_transaction(evidence_queries.list_own_evidence)
+    list_own_objections = rpc_in_transaction(objections.list_own)
     list_evidence_requests = rpc_in_transaction(evidence_queries.list_requests)
 
     @rpc

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import uuid
 from collections.abc import Sequence
-from dataclasses import asdict, fields
+from dataclasses import asdict, fields, replace
 from datetime import date, datetime
 from typing import Any
 
@@ -14,10 +14,13 @@ from sqlalchemy import Row, text
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.domain.department_filter import find_competence, in_department
+from chassis.domain.text_placeholders import UNREADABLE
+from chassis.util import clock
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from services.cases.core.authorization_sql import conflict_values, is_unrelated
 from services.cases.core.region_filter import area_of, in_area
-from services.cases.documents.evidence.domain import Content, Evidence
+from services.cases.documents.evidence.domain import Content, Evidence, Objection
 
 ASKED_AGAIN = "asked-anew"
 DRAFT_ENDED = "draft-ended"
@@ -44,13 +47,13 @@ _SAVE = text(
     f"UPDATE evidence SET {', '.join(f'{name} = :{name}' for name in _CHANGING)} WHERE id = CAST(:id AS uuid)"  # noqa: S608
 )
 _SAVE_CONTENT = text("UPDATE evidence SET content = :content WHERE id = CAST(:id AS uuid)")
-_LOAD = f"SELECT {_COLUMNS}, content FROM evidence WHERE id = CAST(:id AS uuid)"  # noqa: S608
+_LOAD = f"SELECT {_COLUMNS}, content, objection FROM evidence WHERE id = CAST(:id AS uuid)"  # noqa: S608
 _STATES = f"SELECT {_COLUMNS} FROM evidence WHERE number = :number ORDER BY document"  # noqa: S608
-_OF_CASE = f"SELECT {_COLUMNS}, content FROM evidence WHERE number = :number ORDER BY document"  # noqa: S608
-_OF_DRAFT = f"SELECT {_COLUMNS}, content FROM evidence WHERE draft = CAST(:draft AS uuid) ORDER BY document"  # noqa: S608
+_OF_CASE = f"SELECT {_COLUMNS}, content, objection FROM evidence WHERE number = :number ORDER BY document"  # noqa: S608
+_OF_DRAFT = f"SELECT {_COLUMNS}, content, objection FROM evidence WHERE draft = CAST(:draft AS uuid) ORDER BY document"  # noqa: S608
 _OF_FILED_DRAFT = text(
     f"""
-    SELECT {_COLUMNS}, content FROM evidence
+    SELECT {_COLUMNS}, content, objection FROM evidence
     WHERE draft = (SELECT id FROM drafts WHERE id = CAST(:draft AS uuid) AND applicant = :applicant AND item = :item)
     ORDER BY document
     """  # noqa: S608
@@ -60,9 +63,23 @@ _NUMBER = text("SELECT number FROM evidence WHERE id = CAST(:id AS uuid)")
 _HAND_OVER = text(
     "UPDATE evidence SET number = :number, draft = NULL, document = :document WHERE id = CAST(:id AS uuid)"
 )
+_HAND_OVER_DECLINED = text(
+    """
+    UPDATE evidence
+    SET number = :number, draft = NULL, document = :document, status = 'declined', content = NULL, due_at = NULL
+    WHERE id = CAST(:id AS uuid)
+    """
+)
+_SAVE_OBJECTION = text("UPDATE evidence SET objection = :objection WHERE id = CAST(:id AS uuid)")
+_DISPUTED = text(
+    f"""
+    SELECT {_COLUMNS}, content, objection FROM evidence WHERE applicant = :applicant AND objection IS NOT NULL
+    ORDER BY answered_at DESC, id LIMIT :most
+    """  # noqa: S608
+)
 _END_OF_DRAFTS = text(
     """
-    UPDATE evidence SET status = 'ended', content = NULL, due_at = NULL, draft = NULL
+    UPDATE evidence SET status = 'ended', content = NULL, objection = NULL, due_at = NULL, draft = NULL
     WHERE draft IN (
         SELECT id FROM drafts
         WHERE applicant = :applicant AND (CAST(:draft AS uuid) IS NULL OR id = CAST(:draft AS uuid))
@@ -75,9 +92,9 @@ _ASKS_FOR_DRAFTS = text(
 )
 _EARLIER = text(
     f"""
-    SELECT {_COLUMNS}, content FROM evidence
+    SELECT {_COLUMNS}, content, objection FROM evidence
     WHERE applicant = :applicant AND paper = :paper AND source = :source AND status = 'used' AND number IS NOT NULL
-        AND (origin IS NULL OR origin = 'joint') AND content IS NOT NULL AND valid_until >= :today
+        AND (origin IS NULL OR origin = 'joint') AND content IS NOT NULL AND objection IS NULL AND valid_until >= :today
     ORDER BY answered_at DESC, number DESC, document LIMIT :most
     """  # noqa: S608
 )
@@ -87,7 +104,7 @@ _LOCK_PARTS = text(
 )
 _OF_JOINT = text(
     f"""
-    SELECT {_COLUMNS}, content FROM evidence
+    SELECT {_COLUMNS}, content, objection FROM evidence
     WHERE number IN (SELECT number FROM joint_parts WHERE joint = :joint) ORDER BY number, document
     """  # noqa: S608
 )
@@ -188,8 +205,18 @@ def save_content(session: Session, cipher: DataCipher, evidence_id: str, content
     if content is not None:
         # unset values are left out, because a replica cannot read a name that it does not know
         payload = {name: value for name, value in asdict(content).items() if value is not None}
+        payload.pop("objection", None)
         encrypted = cipher.encrypt(json.dumps(payload, ensure_ascii=False).encode(), evidence_id.encode())
     session.execute(_SAVE_CONTENT, {"id": evidence_id, "content": encrypted})
+
+
+def save_objection(session: Session, cipher: DataCipher, evidence_id: str, objection: Objection) -> None:
+    encrypted = cipher.encrypt(json.dumps(asdict(objection), ensure_ascii=False).encode(), evidence_id.encode())
+    session.execute(_SAVE_OBJECTION, {"id": evidence_id, "objection": encrypted})
+
+
+def list_disputed(session: Session, cipher: DataCipher, applicant: str, limit: int) -> list[tuple[Evidence, Content]]:
+    return [_decrypted(row, cipher) for row in session.execute(_DISPUTED, {"applicant": applicant, "most": limit})]
 
 
 def load(
@@ -236,6 +263,11 @@ def number_of(session: Session, evidence_id: str) -> str:
 def hand_over(session: Session, evidence: Evidence) -> None:
     """Give the evidence of a draft to the case that the draft has become."""
     session.execute(_HAND_OVER, {"id": evidence.id, "number": evidence.number, "document": evidence.document})
+
+
+def hand_over_declined(session: Session, evidence_id: str, number: str, document: str) -> None:
+    """Give a case only the objection to a draft's evidence, and delete the copy."""
+    session.execute(_HAND_OVER_DECLINED, {"id": evidence_id, "number": number, "document": document})
 
 
 def end_of_drafts(session: Session, applicant: str, draft: str | None, item: str | None) -> list[str]:
@@ -348,9 +380,21 @@ def end_consent(session: Session, evidence_id: str, reason: str, at: datetime) -
 
 
 def _decrypted(row: Row[Any], cipher: DataCipher) -> tuple[Evidence, Content]:
-    *columns, content = tuple(row)
+    *columns, encrypted, objection = tuple(row)
     evidence = Evidence(*columns)
+    content = _decrypt_content(evidence, encrypted, cipher)
+    if objection is None:
+        return evidence, content
+    plaintext = cipher.decrypt_or_none(bytes(objection), evidence.id.encode())
+    if plaintext is None:
+        # it still stops an automatic approval
+        lost = Objection([], UNREADABLE, time_view(evidence.answered_at or clock.now()), content.record_type)
+        return evidence, replace(content, objection=lost)
+    return evidence, replace(content, objection=Objection(**json.loads(plaintext)))
+
+
+def _decrypt_content(evidence: Evidence, content: bytes | None, cipher: DataCipher) -> Content:
     if content is None:
-        return evidence, Content()
+        return Content()
     plaintext = cipher.decrypt_or_none(bytes(content), evidence.id.encode())
-    return evidence, Content(**json.loads(plaintext)) if plaintext is not None else Content(is_lost=True)
+    return Content(**json.loads(plaintext)) if plaintext is not None else Content(is_lost=True)

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
+from chassis.domain.responses.objections import ObjectionView
 from chassis.util.timestamps import time_view
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.registry_kinds import GENERAL_FIELDS
 from services.cases.catalogue.result_fields import stated_in
 from services.cases.documents.evidence import domain
-from services.cases.documents.evidence.domain import Content, Evidence, Source
+from services.cases.documents.evidence.domain import Content, Evidence, Objection, Source
 from services.cases.documents.evidence.source_lookup import form_of
 from services.cases.documents.evidence_sources.agreements import Allowed
 
@@ -62,9 +63,10 @@ def evidence_view(
 ) -> dict[str, Any]:
     """Describe one piece of evidence. `may` is what the reader may do; `is_shown` includes the content.
 
-    `labels` are the names of the fields and of the values of choices.
+    `labels` are the names of the fields and of the values of choices. An objection is meant for the officer, so it is
+    shown without the content, too. One to a record is left to `record_documents`.
     """
-    return {
+    view = {
         "id": evidence.id,
         "document": evidence.document,
         "paper": evidence.paper,
@@ -86,6 +88,13 @@ def evidence_view(
         else {},
         "is_lost": bool(content.is_lost) and is_shown,
     }
+    if content.objection and not content.objection.record_type:
+        view["objection"] = objection_view(content.objection)
+    return view
+
+
+def objection_view(objection: Objection) -> ObjectionView:
+    return ObjectionView(fields=objection.fields, note=objection.note, at=objection.at)
 
 
 def request_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:

@@ -19,7 +19,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import find_matches, list_comparable
 from services.cases.documents.attachments.domain import CLEAN, COUNTED, Attachment
 from services.cases.documents.evidence import store as evidence_store
-from services.cases.documents.evidence.domain import CERTIFICATE, USED, is_good
+from services.cases.documents.evidence.domain import CERTIFICATE, USED, Content, Evidence, is_good
 from services.cases.documents.evidence.form_comparison import compare_document
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.prefilling.form_fill import list_payment_questions
@@ -48,7 +48,8 @@ def load_proofs(tx: Transaction, case: Case, subject: Subject, filed: Facts) -> 
     answers = dict.fromkeys(sorted(confirmed | _list_document_kinds(item, confirmed)), Ground(Source.ACCOUNT))
     differing = set()
     uncompared = set()
-    for code, comparison in _compare_evidence(tx, case, item, form):
+    fetched = _load_evidence(tx, case, item)
+    for code, comparison in _compare_evidence(tx, fetched, item, form):
         if comparison.outcome is Outcome.SAME:
             documents[code] = DocumentProof.FETCHED
             for compared in comparison.fields:
@@ -62,6 +63,7 @@ def load_proofs(tx: Transaction, case: Case, subject: Subject, filed: Facts) -> 
         documents=documents,
         differing=differing,
         uncompared=uncompared,
+        disputed={evidence.document for evidence, content in fetched if content.objection},
         uploads=_list_uploads(checklist.facts.files),
         answers=answers,
         certificates=_load_certificates(tx, case, item),
@@ -90,13 +92,18 @@ def _list_document_kinds(item: ServiceItem, confirmed: set[str]) -> set[str]:
     return {questions[name][DOCUMENT] for name in confirmed if DOCUMENT in questions[name]}
 
 
+def _load_evidence(tx: Transaction, case: Case, item: ServiceItem) -> list[tuple[Evidence, Content]]:
+    if not sources_of(item.description, tx.catalogue) and not list_rules(item.description):
+        return []
+    return evidence_store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
+
+
 def _compare_evidence(
-    tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any]
+    tx: Transaction, fetched: Sequence[tuple[Evidence, Content]], item: ServiceItem, form: Mapping[str, Any]
 ) -> Iterator[tuple[str, DocumentComparison]]:
     """Yield the documents that have arrived, that the applicant uses, and that are still valid."""
-    if not sources_of(item.description, tx.catalogue) and not list_rules(item.description):
+    if not fetched:
         return
-    fetched = evidence_store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
     certificates = [found.origin_id for found, _ in fetched if found.origin == CERTIFICATE and found.origin_id]
     proved = list_proved_fields(tx, certificates)
     for evidence, content in fetched:

@@ -52,6 +52,8 @@ class Proofs:
     """Fetched, and different from the form."""
     uncompared: Set[str] = frozenset()
     """Fetched, but not known to agree with the form."""
+    disputed: Set[str] = frozenset()
+    """The applicant has objected to what was fetched, whatever they have provided since."""
     uploads: Mapping[str, bool] = field(default_factory=dict)
     """Whether all files of a document have passed the file check."""
     only_seen: Set[str] = frozenset()
@@ -126,6 +128,7 @@ def _check_documents(item: ServiceItem, form: Mapping[str, Any], rule: Automatic
     needed = [asked for asked in item.form.documents_for(form) if asked.code in filled or _needs_ground(asked, proofs)]
     reasons = [f"{_name_lack(asked.code, proofs)}:{asked.code}" for asked in needed if asked.code not in grounds]
     reasons += [f"upload:{entry.code}" for entry in item.online_forms if _hides_answers(entry, item, form)]
+    reasons += [f"disputed:{code}" for code in sorted(proofs.disputed)]
     if _is_none_of_these(item, form):
         reasons.append("situation")
     if form.get(held_licence.QUESTION) == held_licence.PAPER:

@@ -143,6 +143,12 @@ def move_to_cases(
     return has_moved
 
 
+def list_documents(catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, Any]) -> dict[str, tuple[str, str]]:
+    """Map the records' codes in the form to the item that needs each, and to its code there."""
+    needs = _list_needs(catalogue, item, answers)
+    return {code: (need.item, need.document.source.document) for code, need in needs.items()}
+
+
 def _list_own_needs(tx: Transaction, draft: Draft) -> dict[str, _Need]:
     """A company, and an application for somebody else, has no record."""
     item = tx.item(draft.item, draft.item_version)

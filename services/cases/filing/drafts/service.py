@@ -20,6 +20,7 @@ from services.cases.filing.drafts import (
     for_licence,
     for_offer,
     licence_changes,
+    objections,
     offer_form,
     offers,
     prefill_invalidation,
@@ -123,6 +124,8 @@ class DraftEntrypoints(CasesBase):
     begin_for_offer = rpc_in_transaction(for_offer.begin_for_offer)
     hand_over_draft = rpc_in_transaction(device_handover.offer)
     get_handover = rpc_in_transaction(device_handover.peek)
+    get_disputable = rpc_in_transaction(objections.get_disputable)
+    object_to_evidence = rpc_in_transaction(objections.object_to_evidence)
     take_over_draft = rpc_in_transaction(device_handover.take)
 
     @on_due(draft_commands.EXPIRY_CHECK)

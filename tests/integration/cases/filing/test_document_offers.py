@@ -316,6 +316,24 @@ def test_a_companys_certificate_proves_nothing_unless_its_holder_is_the_same(cit
     assert ("持有人无法与申请表比对" in page) == (not compared)
 
 
+@pytest.mark.parametrize("then", [(), ("upload",), ("upload", None)])
+def test_an_objection_stops_the_automatic_approval_whatever_follows(city, then):
+    ann = Applicant(city, "pass")
+    ann.call("save_draft", ann.draft, "pass", {"remark": None}, None)
+    ann.choose({"m-0": None})
+    city.ask_library()
+    ann.call("object_to_evidence", {"draft": ann.draft}, "m-0", [], "卡号不对")
+    for choice in then:
+        ann.choose({"m-0": choice})
+        city.ask_library()
+    if then == ("upload",):
+        ann.upload("m-0")
+    file = city.replica.call("get_case_file", ann.file(), actor=OFFICER)
+    assert file["case"]["status"] == "submitted"
+    assert "disputed:m-0" in file["referral_reasons"]
+    assert file["evidence"][0]["objection"]["note"] == "卡号不对"
+
+
 def test_a_withdrawal_or_an_upload_drops_what_was_fetched(city):
     ann = Applicant(city, "aid")
     ann.choose({"m-0": None, "m-1": None})

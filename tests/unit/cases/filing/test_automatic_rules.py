@@ -40,6 +40,7 @@ def without_one(proofs, conditions):
         yield replace(rest, only_seen={code}), f"document:{code}"
         yield replace(rest, uncompared={code}), f"not-compared:{code}"
         yield replace(proofs, differing={code}), f"differs:{code}"
+        yield replace(proofs, disputed={code}), f"disputed:{code}"
         yield replace(rest, absent={code}), f"absent:{code}"
         yield replace(rest, differing={code}), f"differs:{code}"
         yield replace(rest, uploads={**proofs.uploads, code: True}), f"upload:{code}"
