@@ -48,7 +48,7 @@ from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms import for_whom
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.full_form_parser import posted_over
-from gateway.pages.forms.repeating_groups import changes_in, pressed_row, with_lists
+from gateway.pages.forms.repeating_groups import changes_in, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
@@ -128,7 +128,7 @@ async def file_form(page: ThisPage, draft: str) -> Response:
     ticks, wish = _ticks_in(posted), text_in(posted, "wish")
     if (row := pressed_row(posted, item)) or wish == SCAN:
         return await _save_and_leave(page, draft, item, posted, row)
-    form = posted_over(item, await _saved_rows(page, draft, item), posted, page.translate)
+    form = posted_over(item, await _saved_rows(page, draft, item, posted), posted, page.translate)
     more = form.newly_asked(posted)
     if shown := await _fetch_documents(page, draft, item, posted) or await _show_new_documents(
         page, draft, item, more or form, posted
@@ -203,10 +203,14 @@ async def _save_and_leave(page: Page, draft: str, item: dict[str, Any], posted: 
     return RedirectResponse(url_after_row_button(url, "form", row, posted) if row else f"{url}/documents", 303)
 
 
-async def _saved_rows(page: Page, draft: str, item: dict[str, Any]) -> dict[str, Any]:
+async def _saved_rows(page: Page, draft: str, item: dict[str, Any], posted: FormData) -> dict[str, Any]:
+    """Only the draft keeps rows, so save one that was typed in place, even if the form is shown again."""
     if Form.of(item).groups:
+        cells = {key: value for key, value in changes_in(posted, item).items() if row_of(key)}
         # the draft is gone if the button was pressed twice
         with suppress(NotFound):
+            if cells:
+                return (await save_draft(page, draft, item["code"], cells, posted))["form"]
             return (await open_draft(page, draft)).draft["form"]
     return {}
 
@@ -311,7 +315,9 @@ async def _save(page: Page, draft: str, item: dict[str, Any], posted: FormData) 
     revision, conflicts = int(saved["revision"]), saved["conflicts"]
     if conflicts:
         raise AnsweredTwice(draft, revision, {each["field"]: each["refused"] for each in conflicts}, conflicts)
-    if unseen := [name for name, value in saved["changed"].items() if value != changes.get(name)]:
+    # a cell that was typed in place has added its row
+    own = {row_of(key): True for key in changes if row_of(key)} | changes
+    if unseen := [name for name, value in saved["changed"].items() if value != own.get(name)]:
         if held_licence.QUESTION in saved["changed"] and held_licence.QUESTION not in unseen:
             raise FilledFromLicence(draft, revision)
         if for_whom.has_followed(saved, changes):
@@ -400,7 +406,7 @@ def _page(
         status=status,
         headers=WITH_CAMERA,
         item=item,
-        form=_brief(with_lists(form.for_browser(None), item, may_import=True)),
+        form=_brief(with_lists(form.for_browser(None), item, may_import=True, in_place=True)),
         draft=opened.draft,
         url=opened.address,
         documents=documents,

@@ -241,7 +241,7 @@ def _page(
         "filing/questions.html",
         status=status,
         item=item,
-        form=with_lists(form.for_browser(autocomplete_for(page)), item, may_import=True),
+        form=with_lists(form.for_browser(autocomplete_for(page)), item, may_import=True, in_place=True),
         is_row="-" in group,
         next_row=next_row if "-" in group and _has_room(opened, next_row) else "",
         title=form.sections[0].title if is_alone else page.translate("filing.questions"),

@@ -222,6 +222,8 @@ class RowList:
     new_key: str
     repeats_heading: bool
     may_import: bool
+    first_cell: Field | None = None
+    """The field that an empty list shows in place of its first row."""
 
     @property
     def doubt_marks(self) -> str:

@@ -3,6 +3,8 @@
 So no page posts all rows. It posts changes, by the keys that drafts use: `holders-k3-share` sets a cell, and
 `holders-k3` adds the row with `True` or removes it with `None`.
 
+A required group with one column needs no such page for its first row: see `is_asked_in_place`.
+
 Rows cannot be edited offline. A form with rows cannot use quick filing, in which registers fill in the whole form.
 """
 
@@ -15,6 +17,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from gateway.i18n import Catalogue
 from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Field, ListedRow, RowList, Section, value_of
 from gateway.pages.forms.schema_form import ASKED, FilledForm
@@ -46,6 +49,28 @@ def new_row_key(group: str) -> str:
     return f"{group}-{secrets.token_hex(4)}"
 
 
+def is_asked_in_place(form: Form, group: str) -> bool:
+    """Return whether a group's first row is asked for like an ordinary question, which saves the presses of its page.
+
+    This takes a required group with one typed column. Formulas and documents would follow the row only after a reload.
+    """
+    question = form.questions[group]
+    if not question.is_required or len(question.columns) != 1:
+        return False
+    (column,) = question.columns.values()
+    has_formulas = any(each.computed for each in (column, *form.questions.values()))
+    has_documents = any(document.for_each == group for document in form.documents)
+    is_typed = column.kind not in ("choice", "choices", "yes-no", "list")
+    return is_typed and column.is_required and not (column.asked_if or has_formulas or has_documents)
+
+
+def build_first_cell(item: Mapping[str, Any], group: str, translate: Catalogue) -> Field:
+    """Return the field of a row that is not in the draft yet. Saving its answer adds the row."""
+    key = new_row_key(group)
+    form = FilledForm.filled(dict(item), with_changes(item, {}, {key: True}), translate)
+    return next(field for section in form.sections for field in section.fields if row_of(field.name) == key)
+
+
 def pressed_row(posted: FormData, item: Mapping[str, Any], *names: str) -> str:
     """Return the key of the row whose button was pressed, or that one of the fields `names` has, or an empty string."""
     key = next((str(posted[name]) for name in names or (REMOVE, ADD, OPEN, IMPORT) if name in posted), "")
@@ -63,6 +88,10 @@ def changes_in(posted: FormData, item: Mapping[str, Any], keys: Iterable[Any] | 
             changes[key] = value_of(question.schema, answers.getlist(key))
     if (row := pressed_row(posted, item)) and OPEN not in posted and IMPORT not in posted:
         changes[row] = None if REMOVE in posted else True
+    if row and (ADD in posted or IMPORT in posted) and is_asked_in_place(form, group_of(row)):
+        # a field in place that was left empty must not leave an empty row before the new ones
+        empty_rows = [row_of(key) for key, value in changes.items() if value is None]
+        changes |= {key: None for key in empty_rows if group_of(key) == group_of(row)}
     return changes
 
 
@@ -80,9 +109,17 @@ def with_changes(item: Mapping[str, Any], answers: Mapping[str, Any], changes: M
 
 
 def with_lists(
-    form: FilledForm, item: Mapping[str, Any], *, masked: bool = False, may_import: bool = False
+    form: FilledForm,
+    item: Mapping[str, Any],
+    *,
+    masked: bool = False,
+    may_import: bool = False,
+    in_place: bool = False,
 ) -> FilledForm:
-    """Return the form as templates draw it: each group has its list, which shows the cells instead of their fields."""
+    """Return the form as templates draw it: each group has its list, which shows the cells instead of their fields.
+
+    With `in_place`, an empty list may have the field of its first row. The page must save that cell in a draft.
+    """
     fields = {field.name: field for section in form.sections for field in section.fields}
     if not any(field.control == "rows" for field in fields.values()):
         return form
@@ -102,7 +139,13 @@ def with_lists(
         # the browser's back button leaves an empty row behind
         new_key = next((row.key for row in rows if row.is_empty), new_row_key(field.name))
         title = pick(group.schema.get("x-row-title", group.title))
-        return replace(field, listed=RowList(title, rows, group.max_rows, new_key, heading == field.label, may_import))
+        row_list = RowList(title, rows, group.max_rows, new_key, heading == field.label, may_import)
+        is_empty = len(rows) <= 1 and all(row.is_empty for row in rows)
+        if not (in_place and is_empty and field.is_asked and is_asked_in_place(model, field.name)):
+            return replace(field, listed=row_list)
+        first = rows[0].cells[0][0] if rows else build_first_cell(item, field.name, form.translate)
+        first = replace(first, label=first.own_label, autocomplete=field.autocomplete)
+        return replace(field, listed=replace(row_list, rows=[], new_key=new_row_key(field.name), first_cell=first))
 
     return replace(
         form,

@@ -19,7 +19,17 @@ from gateway.pages.filing.draft_context import DraftContext, draft_url, open_dra
 from gateway.pages.filing.record_prefill import list_prefill_offers
 from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Choice, Field
-from gateway.pages.forms.repeating_groups import changes_in, group_of, pressed_row, row_of, with_changes, with_lists
+from gateway.pages.forms.repeating_groups import (
+    build_first_cell,
+    changes_in,
+    group_of,
+    is_asked_in_place,
+    new_row_key,
+    pressed_row,
+    row_of,
+    with_changes,
+    with_lists,
+)
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.on_screen_keypad import keys_of
 from gateway.web.masking import mask
@@ -52,6 +62,8 @@ class Question:
     hidden: Sequence[tuple[str, str]]
     back: str
     is_kept: bool = True
+    next_row: str = ""
+    """The key for the button "Save and add another", if the page has it."""
 
     @property
     def now(self) -> str:
@@ -177,7 +189,9 @@ async def save_answer(page: ThisPage, draft: str, group: str) -> Response:
         field = replace(rows, fault=page.translate("rows.gone"))
     if field and field.fault:
         return _show(page, opened, field, 409 if saved["conflicts"] else 422)
-    return _go_on_in_row(opened, name) if row_of(name) else RedirectResponse(opened.address, 303)
+    if row_of(name) and not _is_only_cell(opened, name):
+        return _go_on_in_row(opened, name)
+    return RedirectResponse(opened.address, 303)
 
 
 async def _fetch_record(page: Page, draft: str, name: str, posted: FormData) -> Response:
@@ -194,10 +208,24 @@ def _go_on_in_row(opened: DraftContext, key: str) -> Response:
     return RedirectResponse(opened.question_at(cell.name if cell else group_of(key)), 303)
 
 
+def _is_only_cell(opened: DraftContext, name: str) -> bool:
+    """Return whether a cell is all that its group has. It is then an ordinary question, without a list around it."""
+    group = group_of(name)
+    if not row_of(name) or len(opened.draft["form"].get(group, ())) > 1:
+        return False
+    return is_asked_in_place(Form.of(opened.item), group)
+
+
 def _show(page: Page, opened: DraftContext, field: Field, status: int = 200) -> Response:
-    before = opened.form.answered_before(field.name)
-    if row_of(field.name) and not (before and row_of(before.name) == row_of(field.name)):
-        before = field_named(opened.form, group_of(field.name))
+    model, group = Form.of(opened.item), group_of(field.name)
+    if field.control == "rows" and not field.has_answer and is_asked_in_place(model, group):
+        field = replace(build_first_cell(opened.item, group, page.translate), fault=field.fault)
+    before, next_row = opened.form.answered_before(field.name), ""
+    if _is_only_cell(opened, field.name):
+        before = opened.form.answered_before(group)
+        next_row = new_row_key(group) if model.questions[group].max_rows > 1 else ""
+    elif row_of(field.name) and not (before and row_of(before.name) == row_of(field.name)):
+        before = field_named(opened.form, group)
     question = Question(
         with_list(field, opened.form, opened.item),
         opened.draft["form"],
@@ -208,6 +236,7 @@ def _show(page: Page, opened: DraftContext, field: Field, status: int = 200) -> 
             ("base", str(opened.draft["revision"])),
         ),
         back=opened.question_at(before.name) if before else f"{page.channel.base}/apply",
+        next_row=next_row,
     )
     return show(page, opened.item, question, status, opened.found)
 

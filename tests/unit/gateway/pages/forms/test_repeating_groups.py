@@ -34,6 +34,8 @@ THIRD = {"name": "赵敏", "type": "person", "number": "110101199003070011", "ca
 class MergedDraft(FakeDraft):
     """A draft that merges changes by the rules of `cases`."""
 
+    reports_changes = False
+
     def __init__(self, item: dict[str, Any] = ITEM, **changes: Any) -> None:
         super().__init__(item)
         self.stored = domain.begun(KEY, "sub-1", "company", 1, channel="web", at=clock.now())
@@ -49,7 +51,9 @@ class MergedDraft(FakeDraft):
         conflicts = [
             {"field": c.field, "stands": c.stands, "refused": c.refused, "channel": c.channel} for c in merge.conflicts
         ]
-        return self.draft | {"form": self.form, "conflicts": conflicts, "changed": {}}
+        changed = {key: entry.value for key, entry in self.stored.entries.items() if entry.revision > more[0]}
+        changed = {key: value for key, value in changed.items() if self.reports_changes and not domain.is_order(key)}
+        return self.draft | {"form": self.form, "conflicts": conflicts, "changed": changed}
 
 
 class Tab:
@@ -292,6 +296,70 @@ def test_save_and_add_another_leads_from_a_valid_row_to_one_new_row() -> None:
         tab.send({"holders-p1-capital": "5", "_next_row": row})
     assert str(tab.page.url).endswith(f"/questions/{row}?from=check")
     assert [holder.get("capital") for holder in draft.form["holders"]] == ["30", "5", None]
+
+
+def with_one_column() -> MergedDraft:
+    item = company_item(documents=[])
+    properties = item["form"]["properties"]
+    row = properties["holders"]["items"]
+    row["properties"] = {name: row["properties"][name] for name in ("id", "name") if name in row["properties"]}
+    properties["holders"]["items"] = {"type": "object", "properties": row["properties"], "required": ["name"]}
+    properties["total"] = field("合计", "Total")
+    return MergedDraft(item, holders=None)
+
+
+def open_one_column(draft: MergedDraft, url: str) -> Tab:
+    if url == counter.FORM:
+        return Tab(counter.serving(**draft.answers)[1], url)
+    if url.startswith("/kiosk"):
+        return Tab(kiosk.signed_in(**draft.answers)[1], url)
+    return Tab(signed_in(draft.answers)[1], url)
+
+
+def names_in(draft: MergedDraft) -> list[str | None]:
+    return [row.get("name") for row in draft.form["holders"]]
+
+
+CELL = 'name="(holders-[a-z0-9]+-name)"'
+IN_PLACE = [f"{DRAFT}/questions/2", counter.FORM, f"/kiosk{DRAFT}"]
+
+
+@pytest.mark.parametrize("url", IN_PLACE)
+def test_first_row_of_one_column_takes_no_press_of_its_own(url: str) -> None:
+    draft = with_one_column()
+    tab = open_one_column(draft, url)
+    tab.send({tab.find(CELL): "赵敏"})
+    assert names_in(draft) == ["赵敏"]
+    assert tab.page.url.path.endswith("/form" if url == counter.FORM else "/check")
+    assert "赵敏" in tab.page.text or url.startswith("/kiosk")
+
+
+@pytest.mark.parametrize("url", IN_PLACE)
+def test_first_row_that_was_left_empty_is_asked_for_again_in_place(url: str) -> None:
+    draft = with_one_column()
+    tab = open_one_column(draft, url)
+    tab.send()
+    tab.send({tab.find(CELL): "赵敏"})
+    assert names_in(draft) == ["赵敏"]
+
+
+@pytest.mark.parametrize("url", IN_PLACE)
+@pytest.mark.parametrize(("first", "names"), [("赵敏", ["赵敏", "钱进"]), ("", ["钱进"])])
+def test_adding_another_row_keeps_the_first_unless_it_is_empty(url: str, first: str, names: list[str]) -> None:
+    draft = with_one_column()
+    tab = open_one_column(draft, url)
+    tab.send({tab.find(CELL): first, "_add_row": tab.find('name="_add_row" value="([^"]+)"')})
+    tab.send({tab.find(CELL): "钱进"})
+    assert names_in(draft) == names
+
+
+def test_counter_files_a_first_row_with_one_press() -> None:
+    draft = with_one_column()
+    draft.reports_changes = True
+    tab = open_one_column(draft, counter.FORM)
+    tab.send({tab.find(CELL): "赵敏", "wish": "submit"}, follow=False)
+    assert tab.page.headers["location"].endswith("/receipt")
+    assert names_in(draft) == ["赵敏"]
 
 
 def open_import(draft: MergedDraft) -> Tab:
