@@ -31,6 +31,7 @@ from services.cases.core.second_officer.domain import REOPEN
 from services.cases.core.second_officer.requirement import end_request, needs_second_officer, require_second_officer
 from services.cases.core.transaction import Transaction
 from services.cases.documents.declarations import verification
+from services.cases.documents.evidence.balance import require_confirmed_excess
 from services.cases.documents.notices import seals as notice_seals
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import issuance, succession
@@ -137,6 +138,7 @@ class Approve(Handler):
         approval = fit_to_holder(tx, approval, found)
         succession.lock(tx, approval.plan, case)
         self._draft = complete(tx, load_basis(tx, found, approval), sent, self.client, self.note)
+        require_confirmed_excess(tx, self._draft, self.client)
         is_information_reply = is_reply(require_withholding(tx, case, sent.withholding, OF_APPROVAL))
         if is_information_reply or self._draft.basis.is_answer:
             require_answer(tx, self._draft)

@@ -11,6 +11,7 @@ from services.cases.catalogue.result_titles import INFORMATION_REPLY_TITLE
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.evidence.balance import add_balance
 from services.cases.documents.results.composition import load_basis
 from services.cases.documents.results.drafts import reopened
 from services.cases.documents.results.drafts.proposal import add_photo, propose
@@ -32,6 +33,7 @@ def add_draft(
     basis = load_basis(tx, found, fit_to_holder(tx, planned, found))
     draft = propose(tx, basis)
     file["result_draft"] = describe_draft(tx, draft)
+    add_balance(tx, draft, file["result_draft"])
     if "asks_withholding" in file:
         file["result_draft"]["name"] = INFORMATION_REPLY_TITLE
     if photo := find_draft_photo(attached, draft.result, basis.item):

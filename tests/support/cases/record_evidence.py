@@ -32,7 +32,7 @@ class Withdrawals(Department):
 
     def __init__(self, database):
         guides = [
-            guide("plain", _NAME, "解除劳动合同证明") | _PERSONS,
+            guide("plain", _NAME, "解除劳动合同证明") | _PERSONS | {"relations": ["self"]},
             guide("linked", "正常退休提取住房公积金", "退休审批表", "住房公积金缴存证明") | _PERSONS,
         ]
         super().__init__(database, guides)

@@ -12,7 +12,6 @@ from datetime import date, datetime, timedelta
 from typing import Any, Final
 
 from chassis.domain.responses.objections import DisputedField
-from chassis.domain.responses.records import Record
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 
 WANTED: Final = "wanted"
@@ -206,8 +205,8 @@ class Content:
     """It has a column of its own, which saving or deleting the content does not change."""
     record_type: str | None = None
     """The type of a register's record, from the consent on."""
-    record: Record | None = field(default=None, repr=False)
-    """Its values and rows. They are never in `fields`, so code that does not ask `reading.open_copy` gets none."""
+    record: Any = field(default=None, repr=False)
+    """The `Record`, or None. Its values are never in `fields`, so code that does not ask `reading` gets none."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,10 +19,11 @@ from chassis.util import clock
 from onehall.contracts.records import protocol
 from onehall.contracts.records.protocol import InvalidResponse, WrongHolder
 from services.cases.core.encryption import Ciphers
-from services.cases.documents.records import counts, delivery, enquiry_store, registers, views
+from services.cases.documents.records import counts, enquiry_store, registers, views
 from services.cases.documents.records.enquiry_store import ClaimedEnquiry
 from services.cases.documents.registries.adapter import HttpRegistry, NoAnswer, open_registry
 from services.cases.documents.registries.commands import save_breakers
+from services.cases.documents.registries.record_delivery import deliver
 
 log = logging.getLogger(__name__)
 
@@ -114,7 +115,7 @@ class RecordWorker(DeliveryWorker[ClaimedEnquiry, Attempt]):
     ) -> Callable[[], None]:
         # drafts are locked first, as by a consent, and in one order
         for enquiry, attempt in sorted(finished, key=lambda pair: pair[0].account):
-            delivery.deliver(session, self._evidence_cipher, enquiry, attempt.status, attempt.record, now)
+            deliver(session, self._evidence_cipher, enquiry, attempt.status, attempt.record, now)
         sums: dict[str, counts.Counts] = defaultdict(counts.Counts)
         outcomes = []
         for enquiry, attempt in finished:

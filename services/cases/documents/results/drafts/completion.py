@@ -18,7 +18,6 @@ from services.cases.documents.results import photos
 from services.cases.documents.results.client import Client
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
 from services.cases.documents.results.drafts import (
-    balance,
     payment_consistency,
     proposal,
     reopened,
@@ -112,9 +111,6 @@ def _list_entry_faults(tx: Transaction, shown: Draft, edits: Edits, client: Clie
     yield from _list_missing(asked, edits)
     if edits.payment:
         yield from _list_excess(shown.basis, Decimal(edits.payment.amount))
-        # API clients get the draft's note, and no new refusal.
-        if client.is_page:
-            yield from balance.list_unconfirmed(tx, shown.basis, edits)
         # Released API clients may leave the month out.
         if client.is_page and edits.payment.period != "once" and not edits.payment.first_month:
             yield make_fault("payment/first_month", "paymentStart")

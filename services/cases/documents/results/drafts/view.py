@@ -14,7 +14,7 @@ from services.cases.documents.results import holder, stated_details, views
 from services.cases.documents.results.access import issuer_in
 from services.cases.documents.results.composition import Draft, find_grounds, without_edits
 from services.cases.documents.results.domain import Content
-from services.cases.documents.results.drafts import balance, proposal, review, stated_values
+from services.cases.documents.results.drafts import proposal, review, stated_values
 from services.cases.documents.results.edits import Edits
 from services.cases.documents.results.licences.values import find_day_fields
 
@@ -33,8 +33,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
     granted = basis.plan.granted
     edits = draft.entries.edits or Edits()
     default_until = without_edits(tx, draft).result.valid_until if edits.valid_until else result.valid_until
-    stated_balance, balance_notes = balance.show_balance(tx, draft)
-    view = responses.ResultDraft(
+    return responses.ResultDraft(
         digest=proposal.make_digest(draft),
         form=result.form,
         name=public["name"],
@@ -63,7 +62,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
         before=_list_before(tx, draft),
         editable=_describe_editable(tx, draft, editable) if editable else [],
         unstated=stated_values.list_unstated(draft),
-        notes=notes + balance_notes,
+        notes=notes,
         describes_change=basis.describes_change,
         needs_check=review.needs_check(tx, draft, notes),
         asks=asks,
@@ -85,9 +84,6 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
         ),
         public_titles=[field["title"] for field in public["fields"]],
     )
-    if stated_balance:
-        view["balance"] = stated_balance
-    return view
 
 
 def _add_blanks(draft: Draft, content: Content) -> Content:

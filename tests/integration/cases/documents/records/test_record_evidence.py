@@ -1,11 +1,14 @@
 """A register's record joins one application, and only the person and the deciding department read it."""
 
 import json
+import re
+import uuid
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from gateway.pages.filing import document_offers
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, StepUpRequired
 from onehall.contracts.records.protocol import Period
@@ -19,7 +22,9 @@ from tests.support.cases.record_evidence import BALANCE, EMPLOYER, Withdrawals, 
 from tests.support.cases.records import RecordDriver
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.gateway.item_editing import PageForm
+from tests.support.gateway.channels import session_of
+from tests.support.gateway.fakes import make_gateway_client
+from tests.support.gateway.item_editing import HEADERS, PageForm, ReplicaRpc
 
 ABOVE = {"amount": "482000.00", "period": "once"}
 
@@ -151,6 +156,32 @@ def test_only_what_the_form_names_is_stored_and_no_amount_is_prefilled(person, r
     assert person.sql("SELECT content FROM evidence WHERE draft = CAST(:id AS uuid)", id=draft) == [None]
 
 
+@pytest.mark.parametrize(("channel", "first"), [("web", "/items/plain/apply"), ("kiosk", "/kiosk/apply/plain")])
+def test_the_first_page_asks_for_consent_before_the_question_that_the_record_answers(
+    person, monkeypatch, channel, first
+):
+    monkeypatch.setattr(document_offers, "POLL_DELAYS", ())
+    session = session_of(channel, sub=person.citizen.subject, acr="3") | {"subject": person.citizen.subject}
+    account = person.account | {"phone": "13800138000", "is_name_confirmed": True, "verification": None}
+    rpc = ReplicaRpc(person.replica, {"identity.get_web_session": session, "identity.get_known_facts": account})
+    del rpc.answers["cases.get_start"]
+    client = make_gateway_client(rpc)
+    client.cookies.set(f"onehall_{channel}", "s-1")
+
+    def press(url):
+        page = client.get(url, follow_redirects=True).raise_for_status().text
+        form = "application" if channel == "web" else "record-consent"
+        action = re.search(f'id="{form}" method="post" action="([^"]+)"', page)[1]
+        offer = {"_offer": re.search('name="_offer"[^>]* value="([^"]+)"', page)[1]}
+        return client.post(action, data=PageForm(page, form).fields | offer, headers=HEADERS).headers["location"]
+
+    waiting = press(first)
+    person.run_worker()
+    page = client.get(press(waiting)).text
+    assert EMPLOYER in page
+    assert "已根据您的“住房公积金缴存记录”填好" in page
+
+
 def test_a_typed_answer_stays(person):
     draft = person.fetch(last_employer="我写的单位")
     assert person.call("get_draft", draft)["draft"]["form"]["last_employer"] == "我写的单位"
@@ -203,6 +234,14 @@ def test_a_response_after_the_withdrawal_of_the_consent_is_dropped(person):
     person.consent(draft, "upload")
     person.run_worker()
     assert person.sql("SELECT content FROM evidence WHERE draft = CAST(:id AS uuid)", id=draft) == [None]
+
+
+def test_an_application_for_a_relative_has_no_record(retiree):
+    draft = str(uuid.uuid4())
+    retiree.call("begin_draft", draft, "linked", None, {"forWhom": "self"})
+    assert retiree.read_offer(draft)
+    retiree.call("save_draft", draft, None, {"forWhom": "adult"}, None)
+    assert retiree.read_offer(draft) is None
 
 
 def test_a_form_about_somebody_else_gets_no_record(person):

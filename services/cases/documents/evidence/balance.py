@@ -5,20 +5,20 @@ The balance is older than the decision, and two cases may draw on it. So an exce
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 
-from chassis.domain.responses.result_drafts import ABOVE_BALANCE, BALANCE_UNCHECKED, DraftBalance
+from chassis.domain.responses.result_drafts import ABOVE_BALANCE, BALANCE_UNCHECKED, DraftBalance, ResultDraft
 from onehall.contracts import access
-from onehall.contracts.errors import Fault
+from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.record_rules import list_rules
 from services.cases.catalogue.result_fields import LIMITS_PAYMENT
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import domain, reading, store
+from services.cases.documents.results.client import Client
 from services.cases.documents.results.composition import Basis, Draft
-from services.cases.documents.results.edits import Edits, make_fault
+from services.cases.documents.results.edits import make_fault
 from services.cases.documents.results.money_format import number_in
 
 
@@ -51,26 +51,30 @@ def load_balance(tx: Transaction, basis: Basis) -> Balance | None:
     return Balance()
 
 
-def show_balance(tx: Transaction, draft: Draft) -> tuple[DraftBalance | None, list[str]]:
-    """Return the balance, and the notes about it. Until an amount is proposed, the one applied for counts."""
+def add_balance(tx: Transaction, draft: Draft, view: ResultDraft) -> None:
+    """Add the balance and its notes to a draft's view. Until an amount is proposed, the one applied for counts."""
     balance = load_balance(tx, draft.basis)
     if balance is None:
-        return None, []
-    if balance.stated is None:
-        return None, [BALANCE_UNCHECKED]
-    access_log.log_access(tx, draft.basis.case, access.EVIDENCE)
-    return balance.stated, [ABOVE_BALANCE] if any(map(balance.is_exceeded_by, _list_amounts(draft))) else []
-
-
-def list_unconfirmed(tx: Transaction, basis: Basis, edits: Edits) -> Iterator[Fault]:
-    """A recurring payment has no total to compare, so it is confirmed, too."""
-    if edits.payment is None or edits.checked:
         return
-    balance = load_balance(tx, basis)
+    if balance.stated is None:
+        view["notes"].append(BALANCE_UNCHECKED)
+        return
+    access_log.log_access(tx, draft.basis.case, access.EVIDENCE)
+    view["balance"] = balance.stated
+    if any(map(balance.is_exceeded_by, _list_amounts(draft))):
+        view["notes"].append(ABOVE_BALANCE)
+
+
+def require_confirmed_excess(tx: Transaction, draft: Draft, client: Client) -> None:
+    """API clients get the draft's note, and no refusal. A recurring payment has no total, so it is confirmed, too."""
+    edits = draft.entries.edits
+    if not client.is_page or edits is None or edits.payment is None or edits.checked:
+        return
+    balance = load_balance(tx, draft.basis)
     if balance is None or balance == Balance():
         return
     if balance.is_withheld or edits.payment.period != "once" or balance.is_exceeded_by(Decimal(edits.payment.amount)):
-        yield make_fault("checked", "aboveBalance")
+        raise InvalidInput([make_fault("checked", "aboveBalance")])
 
 
 def _list_amounts(draft: Draft) -> list[Decimal | None]:
