@@ -8,6 +8,7 @@ import pytest
 from jinja2 import meta
 
 from gateway.server.app import ROUTE_INDEX
+from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.events import EVENTS
 from services.notify.custom_templates.validation import require_texts
@@ -53,6 +54,7 @@ def test_every_page_is_a_route_of_the_gateway(number: str | None) -> None:
         path = urlsplit(kind.page.build_path(number, "elderly-card")).path
         routes = [route for route in ROUTE_INDEX.routes if route.path_regex.match(path)]
         assert any("GET" in route.methods for route in routes), f"{kind.name} links to {path}"
+        assert local_path(path) == path, f"a sign-in does not lead back to {path}"
 
 
 @pytest.mark.parametrize("locale", LOCALES)
