@@ -25,9 +25,10 @@ _OF_SAME_CASE = "(SELECT * FROM deliveries WHERE number = d.number OFFSET 0)"
 
 # Deliveries about one case to one person on one channel are sent in order, so a later one waits for an earlier one. It
 # does not wait for one that waits for the end of quiet hours, because it may be urgent; for a letter that is to be
-# printed, because both are printed together; or for one whose text an operator has to correct. If the earlier one waits
-# for the morning or for tomorrow's limit, the later one is claimed, and then waits, too. The limit is for each
-# `DeliveryType`, so that many mails do not delay a code
+# printed, because both are printed together; for one whose text an operator has to correct; or for an invitation to
+# rate that is held back, because its event may overtake the decision's. If the earlier one waits for the morning or for
+# tomorrow's limit, the later one is claimed, and then waits, too. The limit is for each `DeliveryType`, so that many
+# mails do not delay a code
 _CLAIM = Prepared(
     "claim",
     f"""
@@ -45,6 +46,8 @@ _CLAIM = Prepared(
                         split_part(COALESCE(earlier.last_error, ''), ' ', 1)
                             NOT IN ('quiet', 'night', 'printing', 'text')
                             AND earlier.last_error IS DISTINCT FROM 'deferred daily-limit'
+                            AND (earlier.event, earlier.last_error)
+                                IS DISTINCT FROM ('rating.invited', 'deferred coalescing')
                         OR earlier.next_attempt_at <= now()
                     )
                     AND (earlier.created_at, earlier.id) < (d.created_at, d.id)

@@ -59,6 +59,16 @@ def test_one_invitation_to_rate_follows_the_decisions(town: Town, monkeypatch) -
     assert town.received_by(person)[2:] == [("sms", "rating.invited")]
 
 
+def test_a_decision_does_not_wait_for_an_invitation_that_arrived_first(town: Town, monkeypatch) -> None:
+    monkeypatch.setattr(sms_coalescing, "INVITATION_SECONDS", 600)
+    person = town.settle_in("wang", email="")
+    approve(town, person, "rating.invited", "case.approved")
+    town.deliver()
+    assert town.received_by(person) == [("sms", "case.approved")]
+    town.pass_hours(1)
+    assert town.received_by(person)[1:] == [("sms", "rating.invited")]
+
+
 def test_emails_are_not_coalesced(town: Town) -> None:
     person = town.settle_in("wang")
     town.choose(person, topics={"action": ["inbox", "mail", "sms"], "progress": ["inbox", "mail", "sms"]})
