@@ -363,7 +363,7 @@ class Listed(Automatic):
         source = yaml.safe_load(city.run("catalogue", "export", code))
         # optional, because the courses approve without values
         result = {"name": "补贴核定书", "asks": {"amount": {"title": "补贴金额", "kind": "amount", "optional": True}}}
-        result["effect"] = "pays"
+        result |= {"effect": "pays", "once_per": "person"}
         _publish_sources(city, source | {"automatic": {"listed": True}, "result": result, "promised_days": 6 - edition})
         if edition == 1:
             city.run("catalogue", "open", code)
