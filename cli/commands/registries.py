@@ -28,10 +28,11 @@ from cli.common.tables import (
     with_json_lines,
 )
 from onehall.contracts.records import protocol
+from onehall.contracts.records.documents import list_facts
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.links import store as links
-from services.cases.catalogue.registry_kinds import is_single, list_holder_keys
+from services.cases.catalogue.registry_kinds import is_listed, is_single, list_holder_keys
 from services.cases.documents.evidence_sources import agreement_commands, commands, store, type_sources
 from services.cases.documents.evidence_sources.domain import Registry
 from services.cases.documents.evidence_sources.type_sources import TypeSettings
@@ -57,6 +58,7 @@ _TYPE_COLUMNS = (
     Column("TYPE", "type"),
     Column("NAME", "name"),
     Column("FOR REGISTERS", "for_registers"),
+    Column("IN LISTS", "in_lists"),
     Column("NATIONAL CODE", "national_code", is_optional=True),
     Column("ANSWERED BY", "department"),
 )
@@ -82,6 +84,12 @@ registry.add_command(record_types.revoke_proof)
     "--library", "is_library", is_flag=True, help="A government's certificate library: it needs no agreement."
 )
 @click.option(
+    "--lists",
+    "gives_lists",
+    is_flag=True,
+    help="It gives lists for types of which one may hold several, and states the facts of each type.",
+)
+@click.option(
     "--record", "records", multiple=True, help="A record type that it has, in place of --kind. May be repeated."
 )
 @click.option(
@@ -102,6 +110,7 @@ def add(
     client_id: str,
     kinds: tuple[str, ...],
     is_library: bool,
+    gives_lists: bool,
     records: tuple[str, ...],
     max_requests: int | None,
     region: str | None,
@@ -112,8 +121,8 @@ def add(
     Set its secret in ONEHALL_EVIDENCE_SECRETS (NAME=secret) for the process `registries-cases`.
     """
     if records:
-        if kinds or is_library:
-            raise click.UsageError("--record cannot be used with --kind or --library; add two registers")
+        if kinds or is_library or gives_lists:
+            raise click.UsageError("--record cannot be used with --kind, --library or --lists; add two registers")
         slots = max_requests or registers.DEFAULT_REQUESTS
         _connect_records(registers.Connection(name, owner, url, client_id, records, slots, region, for_applications))
         return
@@ -129,10 +138,21 @@ def add(
     known = agreement_commands.known_in(LiveCatalogue().current(database))
     plain = os.environ.get("ONEHALL_ENVIRONMENT") == "local"
     described: dict[str, Any] = {"owner": owner, "url": url, "client_id": client_id, "kinds": kinds, "plain": plain}
+    described["gives_lists"] = gives_lists
     with suggesting(lambda: known.documents, *kinds), database.transaction() as session:
+        if not gives_lists:
+            _require_no_lists(session, set(kinds) - {*known.documents, *known.results})
         made = commands.add_registry(session, known, name, **described, is_library=is_library, now=datetime.now(UTC))
         note_change(session, "registry", name, "added or changed")
     click.echo(json.dumps(_view(made), ensure_ascii=False, indent=2))
+
+
+def _require_no_lists(session: Session, unknown: set[str]) -> None:
+    listed = sorted(filter(is_listed, unknown.intersection(_load_types(session)))) if unknown else []
+    if listed:
+        raise click.ClickException(
+            f"one may hold several of {', '.join(listed)}; add --lists if the register gives lists"
+        )
 
 
 def _connect_records(connection: registers.Connection) -> None:
@@ -212,7 +232,9 @@ def list_types(as_json: bool) -> None:
         types = _load_types(session)
         known = type_sources.load_settings(session)
     rows = [
-        {"type": code, "name": name, "for_registers": is_single(code)} | asdict(known.get(code, TypeSettings()))
+        {"type": code, "name": name, "for_registers": is_single(code), "in_lists": is_listed(code)}
+        | {"facts": [fact.name for fact in list_facts(code)]}
+        | asdict(known.get(code, TypeSettings()))
         for code, name in types.items()
     ]
     print_list(rows, _TYPE_COLUMNS, as_json=as_json, empty="No document type can be fetched.")
@@ -257,6 +279,7 @@ def _view(made: Registry) -> dict[str, Any]:
         "url": made.url,
         "client_id": made.client_id,
         "kinds": list(made.kinds),
+        "gives_lists": made.gives_lists,
     }
 
 

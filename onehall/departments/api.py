@@ -151,8 +151,9 @@ class ItemDocument(TypedDict):
     holder: NotRequired[Literal["applicant", "agent", "representative", "spouse", "other"] | None]
     """whose document it is. A company need not send the applicant's `company-licence`"""
     own_in: NotRequired[list[str] | None]
-    record: NotRequired[dict[str, Any] | None]
     """`holder` and `is_own_id` hold only in these situations. In others it must be sent"""
+    record: NotRequired[dict[str, Any] | None]
+    """the `type` and `fields` of the applicant's record that a draft can fetch for it"""
     is_printed: NotRequired[bool | None]
     """whether the certificate shows this picture"""
     accept: NotRequired[list[str] | None]
@@ -763,8 +764,9 @@ class Case(TypedDict):
     is_automatic: NotRequired[bool | None]
     """true if its approval was automatic, so that no person has decided it"""
     unconfirmed: NotRequired[list[str] | None]
-    """in the response to the approval of a payment: the warnings that nobody has confirmed, such as
-    `granted-before:NUMBER`, and `person-missing`. Check them before you pay"""
+    """for the office, in the response to the approval of a payment and in `GET /cases/{number}`: the warnings
+    that nobody has confirmed, such as `granted-before:NUMBER`, and `person-missing`. Check them before you
+    pay"""
     collection: NotRequired[str | None]
     """of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or `payment`
     if there is no paper. An enquiry has `answer`, and a report `receipt`. Without it, the result is ready at
@@ -1383,20 +1385,41 @@ class OnlineForm(TypedDict):
     """of the current answers"""
 
 
+class RecordConsent(TypedDict):
+    """What of the applicant's record is stored with the case. Show it before you ask for consent."""
+
+    fields: list[LanguageText]
+    rows: LanguageText | None
+    """the title of its rows, if those are stored"""
+    months: int
+    """how many months of rows; 0 if they have no period"""
+    fills: list[str]
+    """the questions that it prefills if they are empty. Repeat the choice once the record has arrived"""
+
+
 class DocumentChoice(TypedDict):
     """One way to provide a document without an upload."""
 
     id: str
     way: Literal["certificate", "register", "request"]
     is_best: bool
-    """false for all choices if the applicant holds several certificates"""
+    """false for all choices if the applicant has to pick one of their documents"""
     paper: str
     paper_name: LanguageText
     source: str
     source_name: LanguageText | None
     fields: dict[str, Any]
-    """what a held certificate states"""
+    """what a held certificate, or an entry of a list, states"""
     labels: dict[str, Any]
+    record: NotRequired[RecordConsent | None]
+    gives_list: NotRequired[bool | None]
+    """true if the library responds with all of the applicant's documents of this type. They then become the
+    choices"""
+    is_listed: NotRequired[bool | None]
+    """true for an entry of such a list. Let the applicant pick one within ten minutes, even if it is the only
+    one"""
+    valid_until: NotRequired[str | None]
+    """the last day of an entry, if it expires"""
 
 
 class Evidence(TypedDict):
@@ -1463,6 +1486,20 @@ class Documents(TypedDict):
     """documents that came from their issuer, so that no file is needed"""
 
 
+class DisputedField(TypedDict):
+    name: str
+    title: LanguageText
+
+
+class Objection(TypedDict):
+    """What the applicant says is wrong in a fetched document or record."""
+
+    fields: list[DisputedField]
+    note: str
+    """in the applicant's words. It may be empty"""
+    at: str
+
+
 class ComparedField(TypedDict):
     field: str
     title: LanguageText
@@ -1506,10 +1543,21 @@ class CheckedEvidence(TypedDict):
     labels: dict[str, Any]
     is_lost: bool
     """true if the contents can no longer be read"""
+    objection: NotRequired[Objection | None]
+    """it stays if the document is declined or replaced"""
     choices: NotRequired[list[DocumentChoice] | None]
     """only for a linked document"""
     is_from_register: NotRequired[bool | None]
     """true if only a register was asked"""
+    is_record: NotRequired[bool | None]
+    """true for the applicant's own record in a register"""
+    record: NotRequired[dict[str, Any] | None]
+    """its stored copy, like `record` of an enquiry. Only the applicant at level 3, with the scope `records`, and
+    the department that decides get it"""
+    is_from_list: NotRequired[bool | None]
+    """true if the applicant picked it from a library's list. A person's is read like a record"""
+    is_withheld: NotRequired[bool | None]
+    """true if it was provided, but you may not read it"""
     is_taken_back: bool
     """true if the certificate that it was taken from was revoked or replaced since then"""
     also_for: list[NamedItem]

@@ -71,15 +71,21 @@ class ChoiceView(TypedDict):
     id: str
     way: Way
     is_best: bool
-    """false for all choices if the applicant holds several certificates"""
+    """false for all choices if the applicant has to pick one of their documents"""
     paper: str
     paper_name: LanguageText
     source: str
     source_name: LanguageText | None
     fields: dict[str, Any]
-    """what a held certificate states"""
+    """what a held certificate, or an entry of a list, states"""
     labels: dict[str, Any]
     record: NotRequired[RecordTerms]
+    gives_list: NotRequired[bool]
+    """true if the library responds with all of the applicant's documents of this type. They then become the choices"""
+    is_listed: NotRequired[bool]
+    """true for an entry of such a list. Let the applicant pick one within ten minutes, even if it is the only one"""
+    valid_until: NotRequired[str | None]
+    """the last day of an entry, if it expires"""
 
 
 class OfferView(TypedDict):

@@ -19,8 +19,8 @@ the register behaves, so that you can try each case by hand:
 The police know the household and the identity card of the people in the demo, and of everybody whose ID number says
 that they were born in 1891.
 
-The province's library has a certificate of every type for the same people, and for every company. It is out of order
-for those who were born in 1892.
+The province's library has a certificate of every type for the same people, and for every company. Its lists have two
+entries. It is out of order for those who were born in 1892.
 """
 
 from __future__ import annotations
@@ -29,8 +29,10 @@ import json
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
+from onehall.departments.register.invented_documents import invent_document
 from services.identity.demo import ACCOUNTS, PARTICULARS
 
 RETRY_AFTER_SECONDS = 2
@@ -91,6 +93,7 @@ class EvidenceRegister:
 
     secret: str
     find: Callable[[str, Mapping[str, str]], Response]
+    find_list: Callable[[str, Mapping[str, str]], Response] | None = None
     request_keys: list[str] = field(default_factory=list)
     """The idempotency keys of the requests that this register has received, in their order."""
 
@@ -101,6 +104,8 @@ class EvidenceRegister:
         except (ValueError, KeyError, TypeError, AttributeError):
             return 400, {"error": "invalid_request"}, {}
         self.request_keys.append(key)
+        if self.find_list and request.get("accepts_list"):
+            return self.find_list(kind, keys)
         return self.find(kind, keys)
 
 
@@ -113,10 +118,10 @@ def households() -> EvidenceRegister:
 
 
 def library() -> EvidenceRegister:
-    return EvidenceRegister(LIBRARY_SECRET, _find_certificate)
+    return EvidenceRegister(LIBRARY_SECRET, _find_certificate, partial(_find_certificate, accepts_list=True))
 
 
-def _find_certificate(kind: str, keys: Mapping[str, str]) -> Response:
+def _find_certificate(kind: str, keys: Mapping[str, str], accepts_list: bool = False) -> Response:
     number = keys.get("id_number", "")
     if number[6:10] == "1892":
         return 503, {"error": "unavailable"}, _RETRY_AFTER
@@ -125,14 +130,8 @@ def _find_certificate(kind: str, keys: Mapping[str, str]) -> Response:
     name = "示例单位" if "credit_code" in keys else _find_name(number)
     if name is None:
         return 404, {"result": "not-found"}, {}
-    return provided(
-        {
-            "certificate_number": "DEMO-0001",
-            "holder_name": name,
-            "issued_by": "示例签发机关",
-            "valid_from": "2020-01-01",
-        }
-    )
+    found = invent_document({"kind": kind, "keys": keys, "accepts_list": accepts_list}, name)
+    return (200 if found["result"] == "provided" else 404), found, {}
 
 
 def _find_name(number: str) -> str | None:

@@ -76,7 +76,8 @@ async def save_absent_documents(services: Services, actor: CasesActor, draft: Id
 @router.post("/drafts/{draft:code}/evidence", response_model=Documents)
 async def choose_documents(services: Services, actor: CasesActor, draft: Id, chosen: ChosenDocuments) -> Response:
     """Consent to some of the draft's `offers`. A register's document stays `missing` until it has arrived, so poll the
-    draft's documents, and let the applicant upload it meanwhile."""
+    draft's documents, and let the applicant upload it meanwhile. If a list arrives, its entries are the offer's
+    `choices`: send the one that the applicant picks."""
     account = await account_of(services, actor)
     await services.by(actor).call(cases.choose_documents, draft, chosen.documents, account)
     return JSONResponse(await services.by(actor).call(cases.list_draft_documents, draft, account))

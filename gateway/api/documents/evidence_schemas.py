@@ -146,6 +146,10 @@ class CheckedEvidence(Evidence):
         description="its stored copy, like `record` of an enquiry. Only the applicant at level 3, with the scope"
         " `records`, and the department that decides get it",
     )
+    is_from_list: bool | None = Field(
+        default=None,
+        description="true if the applicant picked it from a library's list. A person's is read like a record",
+    )
     is_withheld: bool | None = Field(default=None, description="true if it was provided, but you may not read it")
     is_taken_back: bool = Field(
         description="true if the certificate that it was taken from was revoked or replaced since then"

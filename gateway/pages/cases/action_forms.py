@@ -516,7 +516,9 @@ def _list_requestable(action: str, file: CaseFile, translate: Catalogue) -> list
     names |= {code: translate("declaration.named", document=names[code]) for code in _declared(file)}
     # leave out documents that the platform is getting or has got from their issuers
     chosen = {
-        found["document"] for found in file["evidence"] if "choices" in found and found["origin"] == "certificate"
+        found["document"]
+        for found in file["evidence"]
+        if found.get("is_from_list") or ("choices" in found and found["origin"] == "certificate")
     }
     settled = fetched(file) - chosen - list_disputed(file)
     return [("missing", code, names.get(code, code)) for code in given if code not in settled]

@@ -139,6 +139,7 @@ class ShownChoice:
     label: str
     detail: str
     facts: list[tuple[str, str]]
+    is_listed: bool = False
 
 
 def describe_choices(choices: Iterable[ChoiceView], item: Mapping[str, Any], translate: Catalogue) -> list[ShownChoice]:
@@ -149,7 +150,8 @@ def describe_choices(choices: Iterable[ChoiceView], item: Mapping[str, Any], tra
             is_best=choice["is_best"],
             label=translate(f"offer.by-{choice['way']}"),
             detail=_describe_detail(choice, translate),
-            facts=contents_of({**choice, "document": ""}, item, translate, masked=True),
+            facts=list_contents({**choice, "document": ""}, item, translate),
+            is_listed=choice.get("is_listed", False),
         )
         for choice in choices
     ]
@@ -160,6 +162,8 @@ def _describe_detail(choice: ChoiceView, translate: Catalogue) -> str:
     source = source_of(choice, translate)
     if "record" in choice:
         return records.describe_terms(choice["record"], document, source, translate)
+    if choice.get("gives_list"):
+        return translate("offer.from-list", document=document, source=source)
     return translate(f"offer.from-{choice['way']}", document=document, source=source, number=choice["id"])
 
 
@@ -314,6 +318,14 @@ def contents_of(
         value = format_value(name, evidence["fields"][name], labels, translate)
         is_number = name.endswith("id_number") or is_identifier(name, {}) or name in identifying
         contents.append((key_label(name, labels, translate), mask(value) if masked and is_number else value))
+    return contents
+
+
+def list_contents(document: dict[str, Any], item: Mapping[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
+    """Return what the applicant reads of evidence or of a choice, with its last day."""
+    contents = contents_of(document, item, translate, masked=True)
+    if document.get("valid_until"):
+        contents.append((translate("offer.valid-until"), translate.day(document["valid_until"])))
     return contents
 
 

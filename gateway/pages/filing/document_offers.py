@@ -12,10 +12,12 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.responses.documents import BY_UPLOAD, OfferView
+from chassis.domain.responses.documents import BY_UPLOAD, DocumentsView, OfferView
 from chassis.domain.responses.drafts import DraftFile
 from chassis.domain.responses.objections import ObjectionView
-from gateway.pages.documents.evidence import ShownChoice, contents_of, describe_choices, is_disputable, source_of
+from gateway.pages.documents import online_forms
+from gateway.pages.documents.attachments import HANDED_IN
+from gateway.pages.documents.evidence import ShownChoice, describe_choices, is_disputable, list_contents, source_of
 from gateway.pages.documents.records import ShownRecord, describe_copy
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
@@ -43,6 +45,14 @@ class Spared:
     objection: ObjectionView | None = None
     is_disputable: bool = False
 
+    @property
+    def summary(self) -> tuple[str, str] | None:
+        """The label and the value by which its holder recognises it."""
+        if self.record and self.record.record and self.record.text:
+            key = self.record.text.fields.get(self.record.record["key_field"] or "")
+            return (key.title, key.text) if key else None
+        return self.facts[0] if self.facts else None
+
 
 @dataclass(frozen=True, slots=True)
 class Offered:
@@ -54,10 +64,32 @@ class Offered:
     choices: list[ShownChoice]
     is_extra: bool = False
     """It is a record that replaces no upload."""
+    entries: list[ShownChoice] = field(default_factory=list)
+    """A library's list, from which the applicant has yet to pick."""
+
+    @property
+    def has_failed(self) -> bool:
+        return bool(self.status) and not self.entries
 
     @property
     def best(self) -> ShownChoice | None:
         return next((choice for choice in self.choices if choice.is_best and not self.status), None)
+
+
+@dataclass(frozen=True, slots=True)
+class Tally:
+    """Counts materials. One that has parts is spared only if all of them are."""
+
+    spared: int = 0
+    provided: int = 0
+    """Those that the applicant has uploaded."""
+    left: int = 0
+    fetchable: int = 0
+    """Those of the `left` that one consent would spare."""
+
+    @property
+    def total(self) -> int:
+        return self.spared + self.provided + self.left
 
 
 @dataclass(slots=True)
@@ -65,6 +97,11 @@ class DocumentOffers:
     spared: list[Spared] = field(default_factory=list)
     offered: dict[str, Offered] = field(default_factory=dict)
     needs_identity: bool = False
+    tally: Tally = field(default_factory=Tally)
+
+    @property
+    def to_pick(self) -> list[Offered]:
+        return [offer for offer in self.offered.values() if offer.entries]
 
     @property
     def together(self) -> dict[str, Offered]:
@@ -110,13 +147,17 @@ def describe_offers(page: Page, found: DraftFile, errors: Mapping[str, str] | No
             shown.spared.append(_add_objection(_describe_settled(page, item, name, offer), offer))
         elif offer:
             choices = describe_choices(offer["choices"], item, page.translate)
+            entries = [choice for choice in choices if choice.is_listed]
+            choices = [choice for choice in choices if not choice.is_listed]
             if (page.acting or page.signed_in).is_verified is False and not page.actor.is_company:
                 shown.needs_identity |= any(choice.way != "certificate" for choice in choices)
                 choices = [choice for choice in choices if choice.way == "certificate"]
             status = (offer["evidence"] or {}).get("status", "")
             if choices or status:
                 is_extra = document.source != "applicant"
-                shown.offered[document.code] = Offered(document.code, name, status, choices, is_extra)
+                shown.offered[document.code] = Offered(document.code, name, status, choices, is_extra, entries)
+    if shown.spared or shown.offered:
+        shown.tally = _count(item, view, shown)
     return shown
 
 
@@ -127,13 +168,31 @@ def _add_objection(spared: Spared, offer: OfferView) -> Spared:
     return replace(spared, objection=evidence.get("objection"), is_disputable=is_disputable(evidence))
 
 
+def _count(item: Mapping[str, Any], view: DocumentsView, shown: DocumentOffers) -> Tally:
+    spared = {document.code for document in shown.spared}
+    fetchable = {offer.code for offer in shown.together.values()}
+    left = {*view["missing"], *view["may_follow"], *fetchable} - set(online_forms.list_without_upload(view))
+    uploaded = {asked["code"] for asked in view["asked"] if any(file["status"] in HANDED_IN for file in asked["files"])}
+    materials: dict[str, set[str]] = {}
+    for document in item.get("documents", ()):
+        if document["code"] in spared | left | uploaded:
+            materials.setdefault(document.get("part_of", document["code"]), set()).add(document["code"])
+    incomplete = [parts & left for parts in materials.values() if parts & left]
+    whole = sum(parts <= spared for parts in materials.values())
+    return Tally(
+        spared=whole,
+        provided=len(materials) - len(incomplete) - whole,
+        left=len(incomplete),
+        fetchable=sum(parts <= fetchable for parts in incomplete),
+    )
+
+
 def _describe_settled(page: Page, item: Mapping[str, Any], name: str, offer: OfferView) -> Spared:
     evidence = offer["evidence"] or {}
     if record := describe_copy(evidence, page.translate):
         reason = page.translate("record-copy.settled", source=source_of(evidence, page.translate))
         return Spared(offer["document"], name, reason, undo=f"{offer['document']}:{BY_UPLOAD}", record=record)
-    facts = contents_of(evidence, item, page.translate, masked=True)
-    if evidence["valid_until"]:
-        facts.append((page.translate("offer.valid-until"), page.translate.day(evidence["valid_until"])))
-    reason = page.translate(f"offer.settled-{evidence['status']}", source=source_of(evidence, page.translate))
+    facts = list_contents(evidence, item, page.translate)
+    wording = "record-copy.settled" if evidence.get("is_from_list") else f"offer.settled-{evidence['status']}"
+    reason = page.translate(wording, source=source_of(evidence, page.translate))
     return Spared(offer["document"], name, reason, facts, f"{offer['document']}:{BY_UPLOAD}")

@@ -22,6 +22,7 @@ SCOPE: Final = "evidence"
 MAX_DOCUMENTS: Final = 20
 MAX_FURTHER: Final = 10
 MAX_LABEL: Final = 40
+MAX_BYTES: Final = 65_536
 MAX_LIST_BYTES: Final = 262_144
 
 NUMBER: Final = "certificate_number"
@@ -32,7 +33,13 @@ GENERAL_FIELDS: Final = (
     Field("issued_by", {}, required=True),
     Field("valid_from", {}, format="date"),
 )
-_VALID_UNTIL: Final = Field("valid_until", {}, format="date")
+OWN_FIELDS: Final = {
+    "household-register": ("household_number", "head_name", "address"),
+    "resident-identity-card": ("full_name", "authority"),
+    "company-licence": ("company_name", "address", "representative"),
+}
+"""The types that have these fields in place of the general ones."""
+VALID_UNTIL: Final = Field("valid_until", {}, format="date")
 _TEXT: Final = Field("", {}, required=True)
 
 
@@ -102,7 +109,7 @@ def read_list(document_type: str, holder_number: str, entries: object) -> Docume
         if not isinstance(number, str) or not number.strip():
             reader.errors.append(f"{path}.holder_number: send the holder's number as your register has it")
             continue
-        if not _is_holder(holder_number, number):
+        if not is_holder(holder_number, number):
             found.others.append(f"{path}.holder_number: it differs from the request")
             continue
         document = _read_entry(reader, path, document_type, entry)
@@ -115,7 +122,7 @@ def read_list(document_type: str, holder_number: str, entries: object) -> Docume
     return found
 
 
-def _is_holder(asked: str, number: str) -> bool:
+def is_holder(asked: str, number: str) -> bool:
     if number.strip().upper() == asked.upper():
         return True
     return asked[:17].isdecimal() and is_same_number(Holder(ID_NUMBER, asked, ""), number)
@@ -125,7 +132,7 @@ def _read_entry(reader: ValueReader, path: str, document_type: str, entry: Mappi
     described = list_fields(document_type)
     values = reader.read_values(f"{path}.fields", described, entry.get("fields"))
     fields = {known.name: value for known, value in zip(described, values, strict=True) if value is not None}
-    last_day = reader.read_value(f"{path}.valid_until", _VALID_UNTIL, entry.get("valid_until"))
+    last_day = reader.read_value(f"{path}.valid_until", VALID_UNTIL, entry.get("valid_until"))
     further = _read_further(reader, f"{path}.further", entry.get("further") or [])
     return ListedDocument(fields, further, date.fromisoformat(last_day) if last_day else None)
 

@@ -99,7 +99,7 @@ def read_response(
     is_same_name: Callable[[str, str], bool] = operator.eq,
 ) -> ProvidedRecord | NoRecord:
     """Raise `InvalidResponse` with all errors. Members that the type does not have are ignored."""
-    payload = _read_payload(status, body)
+    payload = read_payload(status, body)
     if payload["result"] != "provided":
         result: NoRecord = payload["result"]
         return result
@@ -121,7 +121,7 @@ def read_response(
     return ProvidedRecord(as_of, area, bool(payload.get("invented")), values, table)
 
 
-def _read_payload(status: int, body: bytes) -> dict[str, Any]:
+def read_payload(status: int, body: bytes) -> dict[str, Any]:
     if status not in STATUS_CODES.values():
         raise InvalidResponse(f"status: expected 200 or 404, but got {status}")
     try:

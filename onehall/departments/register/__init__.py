@@ -1,1 +1,1 @@
-"""`onehall-register`: a sample register of records, and a checker for a real one. Neither needs a platform."""
+"""`onehall-register`: a sample register of records and documents, and a checker. Neither needs a platform."""

@@ -1,4 +1,4 @@
-"""The sample register: a small HTTP server around one replaceable function. It has no TLS, and is meant for tests."""
+"""The sample register: a small HTTP server around two replaceable functions. It has no TLS, and is meant for tests."""
 
 from __future__ import annotations
 
@@ -14,11 +14,12 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Final
 from urllib.parse import parse_qs, unquote_plus
 
-from onehall.contracts.records import protocol
+from onehall.contracts.records import documents, protocol
 from onehall.departments.callbacks import call_to_completion, require_synchronous
 from onehall.departments.register.invented import invent_record
+from onehall.departments.register.invented_documents import invent_document
 
-__all__ = ["FindRecord", "create_server", "invent_record"]
+__all__ = ["FindRecord", "create_server", "invent_document", "invent_record"]
 
 log = logging.getLogger("departments")
 
@@ -30,20 +31,29 @@ _MAX_REQUEST_BYTES: Final = 8_192
 
 
 def create_server(
-    host: str, port: int, client_id: str, secret: str, find_record: FindRecord = invent_record
+    host: str,
+    port: int,
+    client_id: str,
+    secret: str,
+    find_record: FindRecord = invent_record,
+    find_document: FindRecord = invent_document,
 ) -> ThreadingHTTPServer:
     """Return a server that listens already. Call its `serve_forever`."""
     require_synchronous(find_record, "find_record")
-    return _Server((host, port), f"{client_id}:{secret}", find_record)
+    require_synchronous(find_document, "find_document")
+    return _Server((host, port), f"{client_id}:{secret}", find_record, find_document)
 
 
 class _Server(ThreadingHTTPServer):
     request_queue_size = 64
 
-    def __init__(self, address: tuple[str, int], credentials: str, find_record: FindRecord) -> None:
+    def __init__(
+        self, address: tuple[str, int], credentials: str, find_record: FindRecord, find_document: FindRecord
+    ) -> None:
         super().__init__(address, _Handler)
         self.credentials = credentials.encode()
         self.find_record = find_record
+        self.find_document = find_document
         self._key = secrets.token_bytes(32)
 
     def sign(self, expiry: str) -> str:
@@ -75,7 +85,9 @@ class _Handler(BaseHTTPRequestHandler):
         if self.path == "/oauth/token":
             self._issue_token(body)
         elif self.path == protocol.PATH:
-            self._send_record(body)
+            self._send_found("find_record", self.server.find_record, _parse_record_request(body))
+        elif self.path == documents.PATH:
+            self._send_found("find_document", self.server.find_document, _parse_document_request(body))
         else:
             self._respond(404, {"error": "unknown_path"})
 
@@ -95,19 +107,18 @@ class _Handler(BaseHTTPRequestHandler):
             token = self.server.sign(str(int(time.time()) + _TOKEN_SECONDS))
             self._respond(200, {"access_token": token, "token_type": "Bearer", "expires_in": _TOKEN_SECONDS})
 
-    def _send_record(self, body: bytes) -> None:
+    def _send_found(self, name: str, find: FindRecord, request: dict[str, Any] | None) -> None:
         if not self.server.is_valid_token(self._read_authorization("Bearer")):
             self._respond(401, {"error": "invalid_token"})
             return
-        request = _parse_request(body)
         if request is None:
             self._respond(400, {"error": "invalid_request"})
             return
         try:
-            response = call_to_completion("find_record", self.server.find_record, request)
+            response = call_to_completion(name, find, request)
             self._respond(protocol.STATUS_CODES.get(response["result"], 200), response)
         except Exception:
-            log.exception("no record could be sent")
+            log.exception("%s has failed", name)
             self._respond(500, {"error": "server_error"})
 
     def _read_authorization(self, scheme: str) -> str:
@@ -125,11 +136,23 @@ class _Handler(BaseHTTPRequestHandler):
             self.wfile.write(body)
 
 
-def _parse_request(body: bytes) -> dict[str, Any] | None:
+def _parse_json(body: bytes) -> Any:
     try:
-        request: dict[str, Any] = json.loads(body)
+        return json.loads(body)
     except (ValueError, RecursionError):
         return None
+
+
+def _parse_document_request(body: bytes) -> dict[str, Any] | None:
+    request: dict[str, Any] = _parse_json(body)
+    match request:
+        case {"kind": str(), "keys": dict(keys)} if all(isinstance(value, str) for value in keys.values()):
+            return request
+    return None
+
+
+def _parse_record_request(body: bytes) -> dict[str, Any] | None:
+    request: dict[str, Any] = _parse_json(body)
     match request:
         case {"kind": str(), "keys": {"document_kind": str(), "document_number": str(), "name": str()}}:
             match request.setdefault("period", None):

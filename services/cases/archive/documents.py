@@ -20,7 +20,7 @@ from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.confirmations import store as confirmations
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.declarations.domain import DECLARATION_TEXTS
-from services.cases.documents.evidence import domain, form_comparison, reading
+from services.cases.documents.evidence import domain, form_comparison, listed_documents, reading
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.domain import USED
 from services.cases.documents.evidence.views import evidence_view
@@ -183,8 +183,10 @@ def _describe_evidence(
             used.append((evidence, domain.Content(objection=content.objection)))
     explanations = form_comparison.reasons_of(tx.session, tx.ciphers.evidence, [evidence for evidence, _ in used])
     by_document: dict[str, Evidence] = {}
-    for evidence, content in used:
+    for evidence, kept in used:
+        content = listed_documents.open_content(tx, evidence, kept, case)
         view = evidence_view(evidence, content, tx.catalogue, [], is_shown=True)
+        view |= listed_documents.describe_picked(tx, evidence, content, case)
         if content.is_lost:
             inventory.add_gap("key-lost", evidence.document)
         by_document[evidence.document] = {
@@ -201,7 +203,7 @@ def _describe_evidence(
         if content.record and reading.can_read_as_department(tx.actor, case):
             by_document[evidence.document]["fields"] = _list_record_fields(content.record)
         objection = content.objection
-        if objection and (not objection.record_type or reading.can_read_as_department(tx.actor, case)):
+        if objection and (not objection.is_restricted or reading.can_read_as_department(tx.actor, case)):
             by_document[evidence.document]["fields"].append(_describe_objection(objection))
     return by_document
 

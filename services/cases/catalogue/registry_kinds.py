@@ -6,6 +6,7 @@ from __future__ import annotations
 from typing import Any, Final
 
 from onehall.contracts.questions.form import BUSINESS_LICENCE, ID_CARD
+from onehall.contracts.records.documents import list_facts
 from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, Kind, all_kinds
 from services.cases.catalogue.in_memory import Catalogue
@@ -17,7 +18,7 @@ _KEY: Final = {"type": "string", "maxLength": 500}
 _TEXT: Final = {"type": "string", "minLength": 1, "maxLength": 200}
 _HOLDER_KEYS: Final = {"person": {ID_NUMBER}, "company": {CREDIT_CODE}, "either": {ID_NUMBER, CREDIT_CODE}}
 
-GENERAL_FIELDS: Final[dict[str, dict[str, Any]]] = {
+_GENERAL_FIELDS: Final[dict[str, dict[str, Any]]] = {
     "certificate_number": {**_TEXT, "x-title": {"zh-Hans": "证照编号", "zh-Hant": "證照編號", "en": "Number"}},
     "holder_name": {**_TEXT, "x-title": {"zh-Hans": "持证人", "zh-Hant": "持證人", "en": "Holder"}},
     "issued_by": {**_TEXT, "x-title": {"zh-Hans": "签发机关", "zh-Hant": "簽發機關", "en": "Issued by"}},
@@ -49,7 +50,13 @@ def kind_of(catalogue: Catalogue, document_kind: str) -> Kind | None:
 def make_general_kind(document_type: str) -> Kind:
     keys = dict.fromkeys(sorted(list_holder_keys(document_type)), _KEY)
     required = ("certificate_number", "holder_name", "issued_by")
-    return Kind(document_type, keys, GENERAL_FIELDS, required, needed_keys=())
+    return Kind(document_type, keys, list_general_fields(document_type), required, needed_keys=())
+
+
+def list_general_fields(document_type: str) -> dict[str, dict[str, Any]]:
+    """The type's facts come first, because they tell documents apart."""
+    facts = {fact.name: {**_TEXT, "x-title": dict(fact.title)} for fact in list_facts(document_type)}
+    return facts | _GENERAL_FIELDS
 
 
 def results_in(catalogue: Catalogue) -> list[str]:
@@ -59,9 +66,15 @@ def results_in(catalogue: Catalogue) -> list[str]:
 
 
 def is_single(document_type: str) -> bool:
-    """A register responds with one document, so it is not asked for a type of which a holder may have several."""
+    """Return whether a holder has at most one. Only then may a register respond with one document."""
     known = shipped_types().get(document_type)
     return known is not None and not known.several and not known.record
+
+
+def is_listed(document_type: str) -> bool:
+    """Return whether a holder may have several, so that only a library that gives lists is asked for it."""
+    known = shipped_types().get(document_type)
+    return known is None or (known.several and not known.record)
 
 
 def list_holder_keys(document_type: str) -> set[str]:

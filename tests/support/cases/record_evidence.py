@@ -4,6 +4,7 @@ import asyncio
 from dataclasses import replace
 
 from chassis.util import clock
+from onehall.contracts.actors import Mandate
 from services.cases.core.encryption import ciphers_of
 from services.cases.documents.records import registers
 from services.cases.documents.registries.record_worker import RecordWorker
@@ -22,6 +23,30 @@ _PERSONS = {"audience": "individual"}
 
 def state_balance(response):
     response["fields"] |= {"balance": BALANCE, "employer": EMPLOYER, "base": "7777.00"}
+
+
+def list_stand_ins(person):
+    """Return those who may work on the person's application, but not read their record."""
+    citizen = person.citizen
+    return {
+        "level 2": replace(citizen, acr=2),
+        "agent": replace(citizen, act="bob", mandate=Mandate(item=person.item)),
+        "guardian": replace(citizen, act="bob"),
+        "client without the scope": replace(citizen, client="wallet"),
+        "written authority": replace(person.at_counter, checks=("authority",), acr=2),
+        "visit without the card": replace(person.at_counter, checks=("code",)),
+    }
+
+
+def list_readers(person):
+    citizen = person.citizen
+    return [
+        citizen,
+        replace(citizen, client="app-pages", channel="app"),
+        replace(citizen, client="kiosk", channel="kiosk"),
+        replace(citizen, client="wallet", scopes=("cases", "records")),
+        person.at_counter,
+    ]
 
 
 class Withdrawals(Department):

@@ -30,9 +30,13 @@ class ReplicaRpc(FakeRpc):
 
 
 def staff_client(
-    replica: Replica, department: str, roles: tuple[str, ...] = ("officer", "editor"), subject: str = "sub-1"
+    replica: Replica,
+    department: str,
+    roles: tuple[str, ...] = ("officer", "editor"),
+    subject: str = "sub-1",
+    **claims: Any,
 ) -> GatewayClient:
-    session = web_session(roles=list(roles), department=department, sub=subject)
+    session = web_session(roles=list(roles), department=department, sub=subject, **claims)
     client = make_gateway_client(
         ReplicaRpc(replica, {"identity.get_web_session": session, "rating.get_work_counts": {}})
     )

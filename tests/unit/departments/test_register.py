@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 import pytest
 from click.testing import CliRunner
 
+from onehall.contracts.records import documents
 from onehall.contracts.records.protocol import (
     Holder,
     InvalidResponse,
@@ -18,7 +19,10 @@ from onehall.contracts.records.protocol import (
 )
 from onehall.contracts.records.record_type import InvalidRecordType, parse_type, shipped_types
 from onehall.departments.register.__main__ import main
-from onehall.departments.register.sample import create_server, invent_record
+from onehall.departments.register.sample import create_server, invent_document, invent_record
+from services.cases.catalogue.document_kinds import shipped_types as document_types
+from services.cases.catalogue.evidence_kinds import all_kinds
+from services.cases.catalogue.registry_kinds import is_listed, list_holder_keys
 from tests.support.fakes.record_register import SECRET, SampleRegister
 from tests.support.repository import ROOT
 
@@ -32,8 +36,8 @@ def register():
         yield register
 
 
-def check(url, *options, secret=SECRET):
-    result = CliRunner().invoke(main, ["check", url, *options], env={"ONEHALL_REGISTER_SECRET": secret})
+def check(url, *options, secret=SECRET, command="check"):
+    result = CliRunner().invoke(main, [command, url, *options], env={"ONEHALL_REGISTER_SECRET": secret})
     return result.exit_code, result.output
 
 
@@ -167,3 +171,77 @@ def test_a_register_may_spell_the_holders_number_in_its_own_way(kind, asked, ans
 def test_another_number_is_another_holder(kind, asked, answered):
     with pytest.raises(WrongHolder):
         read_about(kind, asked, answered)
+
+
+def check_documents(register, document_type, *options):
+    return check(register.url, "--type", document_type, *options, command="check-documents")
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        ["cn-driving-licence"],
+        ["household-register"],
+        ["cn-property-certificate", "--list"],
+        ["pond-licence", "--list", "--company", "--number=91511602MA0000000X"],
+    ],
+)
+def test_the_samples_documents_and_lists_pass(register, options):
+    code, output = check_documents(register, *options)
+    assert code == 0, output
+
+
+@pytest.mark.parametrize("folder", ["docs", "docs/zh-Hans"])
+def test_the_library_in_the_guide_passes_and_the_guide_names_every_fact(register, folder):
+    guide = (ROOT / folder / "integrate/document-library.md").read_text()
+    module = {}
+    exec(re.search("```python\n(.*?)```", guide, re.DOTALL)[1], module)  # noqa: S102
+    register.server.find_document = module["find_document"]
+    code, output = check_documents(register, "cn-property-certificate", "--list")
+    assert code == 0, output
+    for document_type, facts in documents.shipped_facts().items():
+        row = next((line for line in guide.splitlines() if line.startswith(f"| `{document_type}`")), "")
+        assert all(f"`{fact.name}`" in row for fact in facts), document_type
+
+
+def test_the_checker_knows_the_fields_of_every_type_that_a_library_gives():
+    fetched = {code for code in document_types() if list_holder_keys(code)}
+    assert set(filter(is_listed, fetched)) <= documents.shipped_facts().keys() <= fetched
+    for code in fetched & all_kinds().keys():
+        assert documents.OWN_FIELDS[code] == tuple(all_kinds()[code].fields) == all_kinds()[code].required
+
+
+def test_what_would_be_dropped_from_a_list_is_named_without_its_value(register):
+    def find(request):
+        response = invent_document(request | {"keys": {"id_number": "999999199001010016"}})
+        first, second = response["documents"]
+        first["holder_number"] = "private"
+        second["fields"]["locaton"] = second["fields"].pop("location")
+        return response
+
+    register.server.find_document = find
+    code, output = check_documents(register, "cn-property-certificate", "--list")
+    assert code == 1
+    for part in ("documents[0].holder_number:", "the officer needs location", "fields.locaton:", "send 404"):
+        assert part in output
+    assert "private" not in output
+    assert "思源路" not in output
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"further": [{"label": "x", "value": "y"}] * 11},
+        {"further": [{"label": "x" * 41, "value": "y"}]},
+        {"further": ["x"]},
+        {"valid_until": "soon"},
+        {"fields": {"certificate_number": 7}},
+        {"holder_number": 7},
+    ],
+)
+def test_a_faulty_entry_spoils_its_list(change):
+    number = "999999199001010016"
+    entry, _ = invent_document({"kind": "own", "keys": {"id_number": number}, "accepts_list": True})["documents"]
+    assert documents.read_list("own", number, [entry | {"holder_number": "999999900101001"}]).documents
+    with pytest.raises(InvalidResponse, match=next(iter(change))):
+        documents.read_list("own", number, [entry | change])

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Final
+from typing import Any
 
 from chassis.domain.working_days import day_of
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, VersionNeeded
@@ -26,8 +26,6 @@ from services.cases.rules.evidence_comparison import differences
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
-
-WITHDRAWN: Final = "withdrawn"
 
 
 def decide(tx: Transaction, number: str, document: object, act: object, reason: object = None) -> dict[str, Any]:
@@ -89,7 +87,7 @@ def _decide(
 
 def _withdraw(tx: Transaction, case: Case, evidence: Evidence) -> Evidence:
     withdrawn = domain.withdrawn(evidence)
-    store.end_consent(tx.session, evidence.id, WITHDRAWN, tx.now)
+    store.end_consent(tx.session, evidence.id, store.WITHDRAWN, tx.now)
     store.save_content(tx.session, tx.ciphers.evidence, evidence.id, None)
     return take_back(tx, case, evidence, withdrawn, tx.actor)
 

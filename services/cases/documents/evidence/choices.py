@@ -15,7 +15,7 @@ from typing import Any
 from chassis.domain.responses.documents import ChoiceView, Way
 from onehall.contracts.actors import is_company
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
-from services.cases.catalogue.registry_kinds import is_single, list_holder_keys
+from services.cases.catalogue.registry_kinds import is_listed, is_single, list_holder_keys
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import domain, views
 from services.cases.documents.evidence.domain import Content, Source
@@ -39,6 +39,7 @@ class Choice:
     source: str
     certificate: Result | None = None
     content: Content = field(default_factory=Content)
+    gives_list: bool = False
 
     @property
     def id(self) -> str:
@@ -54,14 +55,22 @@ class ChoiceFinder:
     def __init__(self, tx: Transaction, applicant: str, sources: Iterable[Source]) -> None:
         self._tx = tx
         self._key = find_holder_key(applicant)
+        sources = list(sources)
         types = {code for source in sources for code in source.types}
         self._providers = load_providers(tx, types, [self._key])
         self._applicant = applicant
-        self._issued = [code for code in types if tx.catalogue.issuer_of(code)]
+        others = {code for source in sources for code in source.types if code != source.own_licence}
+        self._issued = [code for code in others if tx.catalogue.issuer_of(code)]
         self._held = results.list_few_certificates(tx, applicant, self._issued) if self._issued else []
 
     def find(self, source: Source, item: str, form: Mapping[str, Any]) -> list[Choice]:
-        return self._find_held(source, form) + list_provided(self._tx, self._providers, source, item)
+        """Return the choices that need nobody to pick from a list."""
+        return [choice for choice in self.find_with_lists(source, item, form) if not choice.gives_list]
+
+    def find_with_lists(self, source: Source, item: str, form: Mapping[str, Any]) -> list[Choice]:
+        types = source.list_types(form)
+        provided = list_provided(self._tx, self._providers, source, item)
+        return self._find_held(source, form) + [choice for choice in provided if choice.paper in types]
 
     def _find_held(self, source: Source, form: Mapping[str, Any]) -> list[Choice]:
         if not fits(source, form, Content()):
@@ -71,7 +80,7 @@ class ChoiceFinder:
             return list(_iterate_fitting(self._tx, self._held, source, form))
         choices: list[Choice] = []
         for code in source.types:
-            if code in self._issued:
+            if code in self._issued and code != source.own_licence:
                 held = results.certificates_of(self._tx, self._applicant, code, self._tx.now)
                 choices += islice(_iterate_fitting(self._tx, held, source, form), results.MAX_HELD)
         return choices
@@ -87,7 +96,15 @@ def load_providers(tx: Transaction, types: Iterable[str], keys: Collection[str])
     if not searchable:
         return []
     providers = type_sources.list_providers(tx.session, searchable, tx.now)
-    return [provider for provider in providers if is_single(provider.type) or not provider.is_register]
+    return [
+        provider
+        for provider in providers
+        if not provider.is_register or is_single(provider.type) or _gives_list(provider)
+    ]
+
+
+def _gives_list(provider: Provider) -> bool:
+    return provider.gives_lists and is_listed(provider.type)
 
 
 def list_provided(tx: Transaction, providers: Sequence[Provider], source: Source, item: str) -> list[Choice]:
@@ -95,12 +112,16 @@ def list_provided(tx: Transaction, providers: Sequence[Provider], source: Source
     for provider in providers:
         if provider.type not in source.types:
             continue
+        if provider.type == source.own_licence and not provider.is_register:
+            # the department that would be asked is the one that decides
+            continue
         kind = domain.DEPARTMENT
         if not provider.is_department:
             kind = domain.ORGANISATION
             if not agreement_commands.allowed_for(tx.session, provider.owner, provider.type, item, tx.now):
                 continue
-        choice = Choice("register" if provider.is_register else "request", provider.type, kind, provider.owner)
+        way: Way = "register" if provider.is_register else "request"
+        choice = Choice(way, provider.type, kind, provider.owner, gives_list=_gives_list(provider))
         choices.setdefault(choice.id, choice)
     return list(choices.values())
 
@@ -114,7 +135,7 @@ def find_best(choices: Sequence[Choice]) -> Choice | None:
 
 def describe_choices(tx: Transaction, choices: Sequence[Choice]) -> list[ChoiceView]:
     best = find_best(choices)
-    return [
+    described: list[ChoiceView] = [
         {
             "id": choice.id,
             "way": choice.way,
@@ -122,12 +143,16 @@ def describe_choices(tx: Transaction, choices: Sequence[Choice]) -> list[ChoiceV
             "paper": choice.paper,
             "paper_name": views.document_kind_name(choice.paper, tx.catalogue),
             "source": choice.source,
-            "source_name": views.find_type_issuer(choice.paper, tx.catalogue) if choice.way == "register" else None,
+            "source_name": views.name_register(choice.paper, tx.catalogue) if choice.way == "register" else None,
             "fields": dict(choice.content.fields),
             "labels": views.list_labels(choice.paper, tx.catalogue, choice.content.fields),
         }
         for choice in choices
     ]
+    for choice, view in zip(choices, described, strict=True):
+        if choice.gives_list:
+            view["gives_list"] = True
+    return described
 
 
 def _iterate_fitting(
@@ -135,6 +160,9 @@ def _iterate_fitting(
 ) -> Iterator[Choice]:
     for result, stated in held:
         if result.paper not in source.types or stated.is_lost or holder.has_beneficiary(result.company):
+            continue
+        if result.paper == source.own_licence:
+            # the applicant has said that the one which they mean is on paper
             continue
         keys = {}
         if not is_company(result.holder):

@@ -185,14 +185,15 @@ def follow(tx: Transaction, case: Case) -> None:
 def release_requested(tx: Transaction, case: Case, documents: set[str | None]) -> None:
     """Raise `InvalidInput` for each document that staff request from the applicant although it is being fetched.
 
-    A certificate that the applicant has chosen may be the wrong one, or revoked since. So they choose again. A
-    document to which they have objected is given up, too.
+    A certificate that the applicant has chosen, or picked from a list, may be the wrong one, or revoked since. So they
+    provide it again. A document to which they have objected is given up, too.
     """
     fetched = []
     for evidence, content in store.list_of_case(tx.session, tx.ciphers.evidence, case.number):
         if evidence.document not in documents or evidence.status not in domain.FETCHED:
             continue
-        if content.objection or (evidence.is_instant and evidence.origin == domain.CERTIFICATE):
+        is_chosen = content.is_from_list or (evidence.is_instant and evidence.origin == domain.CERTIFICATE)
+        if is_chosen or content.objection:
             invalidation_on_form_change.end(tx, case, evidence, store.ASKED_AGAIN)
         else:
             fetched.append(evidence.document)

@@ -145,6 +145,7 @@ def _fetch(
         is_theirs = content.asked_by in (None, tx.id_number)
         if (
             is_theirs
+            and not content.is_for_one_case
             and invalidation_on_form_change.fits(source, form, content)
             and content.fields.keys() >= set(needed)
         ):

@@ -9,10 +9,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
-from typing import Any, Final
+from typing import Any, Final, TypedDict
 
 from chassis.domain.responses.objections import DisputedField
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from onehall.contracts.questions import held_licence
 
 WANTED: Final = "wanted"
 """The document can be fetched, but the applicant has not consented to that, or has withdrawn the consent."""
@@ -103,7 +104,8 @@ class Source:
 
     A linked document has no `keys`, but `types`, any of which suffices. Its `paper` and `code` are empty, because the
     applicant chooses among what is available then (`choices`). `holder_fields` are the questions that say whom the
-    form is about. With `own_in`, the document is the applicant's only in these situations.
+    form is about. With `own_in`, the document is the applicant's only in these situations. `own_licence` is the one
+    of the `types` that the service itself changes or ends.
     """
 
     document: str
@@ -116,10 +118,17 @@ class Source:
     types: tuple[str, ...] = ()
     holder_fields: Mapping[str, str] = field(default_factory=dict)
     own_in: tuple[str, ...] = ()
+    own_licence: str = ""
 
     @property
     def is_linked(self) -> bool:
         return bool(self.types)
+
+    def list_types(self, form: Mapping[str, Any]) -> tuple[str, ...]:
+        """The service's own licence is fetched only if it is on paper. Otherwise the form has named it already."""
+        if form.get(held_licence.QUESTION) == held_licence.PAPER:
+            return self.types
+        return tuple(code for code in self.types if code != self.own_licence)
 
     def keys_in(self, form: Mapping[str, Any]) -> dict[str, str]:
         """Return the search keys with their values from the form."""
@@ -168,6 +177,11 @@ class Evidence:
         return self.status in MAY[act] and (act != CONSENT or not self.is_asked_too_often)
 
     @property
+    def awaits_pick(self) -> bool:
+        """Whether a library has responded with a list, from which the applicant has yet to pick."""
+        return self.status == ASKED and self.answered_at is not None
+
+    @property
     def is_asked_too_often(self) -> bool:
         return self.asks - self.asks_before >= MAX_ASKS
 
@@ -178,14 +192,29 @@ class Evidence:
         return self.status == DECLINED or (self.status == WANTED and has_come)
 
 
+class ListEntry(TypedDict):
+    """One of a holder's documents. `labels` are the library's own, for the fields that the type does not name."""
+
+    id: str
+    fields: dict[str, str]
+    labels: dict[str, str]
+    valid_until: str | None
+
+
 @dataclass(frozen=True, slots=True)
 class Objection:
-    """What the applicant says is wrong. With `record_type` it is read like that record, also after the copy is gone."""
+    """What the applicant says is wrong. With `record_type` it is read like that record, also after the copy is gone.
+    With `is_from_list` it is read like a list."""
 
     fields: list[DisputedField]
     note: str = field(repr=False)
     at: str
     record_type: str | None = None
+    is_from_list: bool = False
+
+    @property
+    def is_restricted(self) -> bool:
+        return bool(self.record_type or self.is_from_list)
 
 
 @dataclass(frozen=True, slots=True)
@@ -207,6 +236,15 @@ class Content:
     """The type of a register's record, from the consent on."""
     record: Any = field(default=None, repr=False)
     """The `Record`, or None. Its values are never in `fields`, so code that does not ask `reading` gets none."""
+    is_from_list: bool | None = None
+    """True if a library is asked for a list, from the consent on."""
+    listed: list[ListEntry] | None = field(default=None, repr=False)
+    picked: ListEntry | None = field(default=None, repr=False)
+    """Like a record's, the values of a list are never in `fields` (`listed_documents.open_content`)."""
+
+    @property
+    def is_for_one_case(self) -> bool:
+        return bool(self.record_type or self.is_from_list)
 
 
 @dataclass(frozen=True, slots=True)
@@ -320,7 +358,7 @@ def can_correct(evidence: Evidence) -> bool:
 
 
 def can_dispute(evidence: Evidence, content: Content) -> bool:
-    return evidence.status in (PROVIDED, USED) and bool(content.fields or content.record)
+    return evidence.status in (PROVIDED, USED) and bool(content.fields or content.record or content.picked)
 
 
 def require_correcting(evidence: Evidence, today: date) -> None:

@@ -57,7 +57,7 @@ class Need:
         own = self.source
         if own.is_linked:
             is_by_holder = content.keys.keys() <= set(HOLDER_KEYS.values())
-            return document_kind in own.types and is_by_holder and fits(own, self.form, content)
+            return document_kind in own.list_types(self.form) and is_by_holder and fits(own, self.form, content)
         return (own.paper, own.kind, own.code) == (document_kind, kind, source) and fits(own, self.form, content)
 
     def is_met_by(self, evidence: Evidence, content: Content) -> bool:
@@ -150,6 +150,7 @@ def share(tx: Transaction, joint: str | None, actor: Actor, consented: str | Non
         (each, content)
         for each, content in there
         if each.id in meant and each.origin_id not in taken_back and _is_of_use(each, tx.now)
+        if not content.is_for_one_case
     ]
     if joint is None or not found:
         return

@@ -40,7 +40,7 @@ def find_content(tx: Transaction, choice: Choice, source: Source, form: Mapping[
         compared[domain.HOLDER_NAME] = tx.account["name"]
     if not fits(source, form, Content(compared)):
         return None
-    return Content(keys)
+    return Content(keys, is_from_list=choice.gives_list or None)
 
 
 def fetch(

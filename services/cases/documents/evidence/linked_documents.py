@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from chassis.domain.responses.documents import Way
@@ -11,6 +12,7 @@ from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import joint_code
+from services.cases.catalogue.licence_change import HELD_NUMBER
 from services.cases.catalogue.record_rules import list_rules
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence.choices import list_provided, load_providers
@@ -23,11 +25,13 @@ _KEYS_BY_AUDIENCE: Final = {"individual": [ID_NUMBER], "organisation": [CREDIT_C
 
 @dataclass(frozen=True, slots=True)
 class LinkedDocument:
-    """`item` needs the document, and `form` has the answers under that item's names."""
+    """`item` needs the document, and `form` has the answers under that item's names. `number_question` asks for the
+    number of the service's own licence, under the name that it has in the whole form."""
 
     item: ServiceItem
     source: Source
     form: Mapping[str, Any]
+    number_question: str | None = None
 
 
 def list_linked(
@@ -46,8 +50,21 @@ def list_linked(
         own = catalogue.get(part.item)
         form = None if answers is None else part.form_of(answers, own.description.get("form", {"properties": {}}))
         for linked in _list_of_item(catalogue, own, form):
-            found.setdefault(joint_code(part.documents, linked.source.document), linked)
+            in_bundle = replace(linked, number_question=part.fields.get(linked.number_question or ""))
+            found.setdefault(joint_code(part.documents, linked.source.document), in_bundle)
     return found
+
+
+def list_shared(catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, Any]) -> set[str]:
+    """Return the materials of a joint form that several parts ask for. What serves one case cannot stand for them."""
+    askers: Counter[str] = Counter()
+    for part in item.parts:
+        if part.item in catalogue and part.is_asked(answers):
+            own = catalogue.get(part.item).description
+            form = part.form_of(answers, own.get("form", {"properties": {}}))
+            for described in conditional_documents.resolve(own, form).get("documents", ()):
+                askers[joint_code(part.documents, described["code"])] += 1
+    return {code for code, count in askers.items() if count > 1}
 
 
 def list_spared(tx: Transaction, item: ServiceItem) -> dict[str, Way]:
@@ -74,4 +91,6 @@ def _list_of_item(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, An
     sources = list_linked_sources(item.description, catalogue)
     if sources and form is not None:
         sources = list_linked_sources(conditional_documents.resolve(item.description, form), catalogue)
-    return [LinkedDocument(item, source, form or {}) for source in sources]
+        sources = [source for source in sources if source.list_types(form)]
+    question = HELD_NUMBER if HELD_NUMBER in item.description.get("form", {}).get("properties", {}) else None
+    return [LinkedDocument(item, source, form or {}, question if source.own_licence else None) for source in sources]

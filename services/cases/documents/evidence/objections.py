@@ -13,9 +13,10 @@ from chassis.db import feature_gates
 from chassis.domain.responses.objections import MAX_NOTE, ROWS, Disputable, DisputedField, OwnObjection
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from onehall.contracts.records.documents import NUMBER
 from services.cases.catalogue.evidence_kinds import ID_NUMBER
 from services.cases.core.transaction import Transaction
-from services.cases.documents.evidence import domain, reading, record_documents, store, views
+from services.cases.documents.evidence import domain, listed_documents, reading, record_documents, store, views
 from services.cases.documents.evidence.domain import Content, Evidence, Objection
 from services.cases.documents.evidence.source_requests_and_history import not_one_of
 from services.cases.rules import validation
@@ -33,7 +34,11 @@ def describe(tx: Transaction, evidence: Evidence, content: Content) -> Disputabl
     if content.record_type:
         view = record_documents.describe(tx, evidence, content)
     else:
-        view = views.evidence_view(evidence, content, tx.catalogue, [], is_shown=True)
+        opened = listed_documents.open_content(tx, evidence, content)
+        view = views.evidence_view(evidence, opened, tx.catalogue, [], is_shown=True)
+        view |= listed_documents.describe_picked(tx, evidence, opened)
+    if content.is_from_list and not reading.can_fetch_list(tx.actor, evidence.applicant):
+        raise NotPermitted(OBJECT)
     is_refused = content.record_type and not reading.can_read_as_applicant(tx.actor, evidence.applicant)
     if is_refused or view.get("is_withheld"):
         raise NotPermitted(OBJECT)
@@ -57,7 +62,7 @@ def save(tx: Transaction, evidence: Evidence, content: Content, fields: object, 
     if not fields and not text:
         raise InvalidInput([Fault(pointer="/fields", rule="required", value=True)])
     disputed = [entry for entry in disputable["fields"] if entry["name"] in fields]
-    objection = Objection(disputed, text, time_view(tx.now), content.record_type)
+    objection = Objection(disputed, text, time_view(tx.now), content.record_type, bool(content.is_from_list))
     store.save_objection(tx.session, tx.ciphers.evidence, evidence.id, objection)
     disputable["evidence"]["objection"] = views.objection_view(objection)
     return disputable
@@ -80,7 +85,7 @@ def list_own(tx: Transaction) -> list[OwnObjection]:
     own = []
     for evidence, content in store.list_disputed(tx.session, tx.ciphers.evidence, applicant, _MAX_EXPORTED):
         objection = content.objection
-        if objection and (not objection.record_type or reading.can_read_as_applicant(tx.actor, applicant)):
+        if objection and (not objection.is_restricted or reading.can_fetch_list(tx.actor, applicant)):
             view = views.objection_view(objection)
             own.append(OwnObjection(**view, number=evidence.number, item=evidence.item, document=evidence.document))
     return own
@@ -102,7 +107,8 @@ def _find_number(evidence: Evidence, content: Content, view: Mapping[str, Any]) 
     if evidence.origin == domain.CERTIFICATE:
         return evidence.origin_id or ""
     holder = content.keys.get(ID_NUMBER) or content.asked_by or ""
-    for name, value in view["fields"].items():
+    # a fact, such as a number plate, is not the document's number
+    for name, value in sorted(view["fields"].items(), key=lambda entry: entry[0] != NUMBER):
         if name.endswith("_number") and not name.endswith(ID_NUMBER) and value and value != holder:
             return str(value)
     if "record" in view:

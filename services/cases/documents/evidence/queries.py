@@ -25,6 +25,7 @@ from services.cases.documents.evidence import (
     form_comparison,
     invalidation_on_form_change,
     joint_sharing,
+    listed_documents,
     record_documents,
     source_answers,
     store,
@@ -121,11 +122,13 @@ def evidence_of(
             continue
         evidence, content = there[document]
         is_shown = is_own or (evidence.status not in _UNSEEN and not _is_since(evidence, answering_since))
+        content = listed_documents.open_content(tx, evidence, content, case)
         readable = content if is_shown else Content()
         comparison = form_comparison.compare_document(item.description, form, evidence, readable, tx.catalogue)
         compared = comparison.fields
         may = _may(evidence, content, compared) if may_act else []
         seen = views.evidence_view(evidence, content, tx.catalogue, may, is_shown=is_shown)
+        seen |= listed_documents.describe_picked(tx, evidence, content, case)
         seen |= {"is_taken_back": evidence.origin_id in taken_back, "also_for": also_for}
         if evidence.is_instant and evidence.origin != domain.CERTIFICATE:
             seen["is_from_register"] = True
@@ -180,6 +183,9 @@ def _is_since(evidence: Evidence, moment: datetime | None) -> bool:
 def _may(evidence: Evidence, content: Content, compared: tuple[FieldComparison, ...]) -> list[str]:
     """Return what the applicant may do about the evidence while the case is open."""
     acts = [act for act in domain.APPLICANTS if evidence.may(act) and (act != domain.USE or not content.is_lost)]
+    if content.is_from_list:
+        # everybody in the case reads the form
+        return acts
     return [*acts, domain.CORRECT] if differences(compared) and domain.can_correct(evidence) else acts
 
 

@@ -7,7 +7,7 @@ all that somebody owns. So only the person and the department that decides read 
 from __future__ import annotations
 
 from onehall.contracts import regions
-from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
+from onehall.contracts.actors import ARCHIVE_SCOPE, Actor, is_company
 from onehall.contracts.errors import TooManyAttempts
 from onehall.contracts.record_access import can_read_record
 from services.cases.core.transaction import Transaction
@@ -23,6 +23,13 @@ def can_read_as_applicant(actor: Actor, applicant: str) -> bool:
     return actor.subject == applicant and can_read_record(actor)
 
 
+def can_fetch_list(actor: Actor, applicant: str) -> bool:
+    """A company's documents are no person's secret, so whoever files for it may list them."""
+    if is_company(applicant):
+        return actor.subject == applicant
+    return can_read_as_applicant(actor, applicant)
+
+
 def can_read_as_department(actor: Actor, case: Case) -> bool:
     """Return whether the actor is an officer of the department that decides, its system that has the case, or its
     archive. A department that only handles one step, or gives an opinion, does not decide."""
@@ -32,6 +39,11 @@ def can_read_as_department(actor: Actor, case: Case) -> bool:
         return False
     has_case = actor.is_case_system and case.system == actor.subject and states.PROGRAM in roles.roles_of(actor, case)
     return has_case or actor.has_scope(ARCHIVE_SCOPE)
+
+
+def open_list(tx: Transaction, evidence: Evidence, content: Content, case: Case | None = None) -> bool:
+    """Do what `open_copy` does for a list, or for the document that was picked from it."""
+    return is_company(evidence.applicant) or open_copy(tx, evidence, content, case)
 
 
 def open_copy(tx: Transaction, evidence: Evidence, content: Content, case: Case | None = None) -> bool:

@@ -18,6 +18,7 @@ from services.cases.documents.evidence import (
     bus_answers,
     consent,
     joint_sharing,
+    listed_documents,
     metrics,
     objections,
 )
@@ -95,6 +96,10 @@ class EvidenceEntrypoints(CasesBase):
     @on_due(LIMIT)
     def on_evidence_limit(self, session: Session, due: Due) -> None:
         evidence_commands.pass_limit(self.within(session), due)
+
+    @on_due(listed_documents.EXPIRY)
+    def on_evidence_list_expiry(self, session: Session, due: Due) -> None:
+        listed_documents.delete_expired(self.within(session), due)
 
     @on_due(LEFT)
     def on_evidence_left(self, session: Session, due: Due) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, Final
 
-from onehall.contracts.questions import Document
+from onehall.contracts.questions import Document, held_licence
 from onehall.contracts.questions.form import ID_CARD
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, all_kinds
@@ -33,15 +33,15 @@ def list_keyed_sources(item: Mapping[str, Any], catalogue: Catalogue) -> dict[st
 
 
 def list_linked_sources(item: Mapping[str, Any], catalogue: Catalogue) -> list[Source]:
-    # a service that changes or ends a licence asks which one in its form
-    own_result = item.get("result", {}).get("code")
+    own_result = item.get("result", {}).get("code", "")
     sources = []
     for document in map(Document.of, item.get("documents", ())):
-        types = tuple(
-            code
-            for code in list_linked_types(document)
-            if code != own_result and (list_holder_keys(code) or catalogue.issuer_of(code))
-        )
+        linked = list_linked_types(document)
+        others = [
+            code for code in linked if code != own_result and (list_holder_keys(code) or catalogue.issuer_of(code))
+        ]
+        has_own = own_result in linked and held_licence.is_in(item) and bool(list_holder_keys(own_result))
+        types = (*others, own_result) if has_own else tuple(others)
         if types:
             source = Source(
                 document=document.code,
@@ -49,10 +49,11 @@ def list_linked_sources(item: Mapping[str, Any], catalogue: Catalogue) -> list[S
                 kind=DEPARTMENT,
                 code="",
                 keys={},
-                is_issued_here=any(map(catalogue.issuer_of, types)),
+                is_issued_here=any(map(catalogue.issuer_of, others)),
                 types=types,
                 holder_fields=find_holder_fields(item),
                 own_in=document.own_in,
+                own_licence=own_result if has_own else "",
             )
             sources.append(source)
     return sources

@@ -24,7 +24,7 @@ from onehall.contracts.events import (
     EvidenceRequested,
     EvidenceWithdrawn,
 )
-from services.cases.catalogue.registry_kinds import kind_of
+from services.cases.catalogue.registry_kinds import kind_of, make_general_kind
 from services.cases.core import draft_access
 from services.cases.core import store as cases
 from services.cases.core.handling import deadline_timers
@@ -111,11 +111,12 @@ def emit_request(tx: Transaction, case: Case, asked: Evidence, source: Source, a
     job_scheduler.at(tx.session, asked.due_at, LIMIT, asked.id, data)
 
 
-def ask_register(tx: Transaction, asked: Evidence, keys: Mapping[str, str]) -> bool:
+def ask_register(tx: Transaction, asked: Evidence, keys: Mapping[str, str], *, accepts_list: bool = False) -> bool:
     """Ask the source's register. Return False if it has none that can find the document by these keys."""
     assert asked.due_at is not None  # noqa: S101 - a constraint of the table guarantees it
     owner = asked.number or str(asked.draft)
-    query = EvidenceQuery(asked.id, owner, asked.asks, asked.source, kind_of(tx.catalogue, asked.paper), asked.item)
+    kind = make_general_kind(asked.paper) if accepts_list else kind_of(tx.catalogue, asked.paper)
+    query = EvidenceQuery(asked.id, owner, asked.asks, asked.source, kind, asked.item, accepts_list)
     return source_commands.ask(tx.session, tx.ciphers.questions, query, keys, asked.due_at, tx.now)
 
 

@@ -23,6 +23,7 @@ from services.cases.core.region_filter import area_of, in_area
 from services.cases.documents.evidence.domain import Content, Evidence, Objection
 
 ASKED_AGAIN = "asked-anew"
+WITHDRAWN = "withdrawn"
 DRAFT_ENDED = "draft-ended"
 
 _MAX_EARLIER = 10

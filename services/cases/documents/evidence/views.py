@@ -9,7 +9,7 @@ from chassis.domain.responses.objections import ObjectionView
 from chassis.util.timestamps import time_view
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.in_memory import Catalogue
-from services.cases.catalogue.registry_kinds import GENERAL_FIELDS
+from services.cases.catalogue.registry_kinds import list_general_fields
 from services.cases.catalogue.result_fields import stated_in
 from services.cases.documents.evidence import domain
 from services.cases.documents.evidence.domain import Content, Evidence, Objection, Source
@@ -17,6 +17,7 @@ from services.cases.documents.evidence.source_lookup import form_of
 from services.cases.documents.evidence_sources.agreements import Allowed
 
 _RESULT_NUMBER: Final = {"zh-Hans": "文书编号", "zh-Hant": "文書編號", "en": "Document number"}
+_LIBRARY: Final = {"zh-Hans": "电子证照库", "zh-Hant": "電子證照庫", "en": "The certificate library"}
 
 
 def source_view(source: Source, catalogue: Catalogue, name: Mapping[str, str], keys: Sequence[str]) -> dict[str, Any]:
@@ -64,7 +65,8 @@ def evidence_view(
     """Describe one piece of evidence. `may` is what the reader may do; `is_shown` includes the content.
 
     `labels` are the names of the fields and of the values of choices. An objection is meant for the officer, so it is
-    shown without the content, too. One to a record is left to `record_documents`.
+    shown without the content, too. One to a record is left to `record_documents`, and one to an entry of a
+    list to `listed_documents`.
     """
     view = {
         "id": evidence.id,
@@ -88,7 +90,7 @@ def evidence_view(
         else {},
         "is_lost": bool(content.is_lost) and is_shown,
     }
-    if content.objection and not content.objection.record_type:
+    if content.objection and not content.objection.is_restricted:
         view["objection"] = objection_view(content.objection)
     return view
 
@@ -151,7 +153,12 @@ def _name_issuer(evidence: Evidence, catalogue: Catalogue) -> dict[str, str] | N
     if not evidence.is_instant:
         return source_name(evidence.paper, catalogue)
     # several offices may issue a linked type, here and elsewhere
-    return None if evidence.origin == domain.CERTIFICATE else find_type_issuer(evidence.paper, catalogue)
+    return None if evidence.origin == domain.CERTIFICATE else name_register(evidence.paper, catalogue)
+
+
+def name_register(document_kind: str, catalogue: Catalogue) -> dict[str, str]:
+    """Nothing says who issues a city's own type."""
+    return find_type_issuer(document_kind, catalogue) or _LIBRARY
 
 
 def find_type_issuer(document_kind: str, catalogue: Catalogue) -> dict[str, str] | None:
@@ -168,7 +175,7 @@ def document_kind_name(document_kind: str, catalogue: Catalogue) -> dict[str, st
 
 def list_labels(document_kind: str, catalogue: Catalogue, names: Iterable[str]) -> dict[str, Any]:
     """Return the labels of these fields. The document may be from a library, or from any service of its family."""
-    fields = GENERAL_FIELDS | {domain.RESULT_NUMBER: {"x-title": _RESULT_NUMBER}}
+    fields = list_general_fields(document_kind) | {domain.RESULT_NUMBER: {"x-title": _RESULT_NUMBER}}
     for item in catalogue.family_of(document_kind):
         fields |= stated_in(item.description)
     labels = {name: {"title": field["x-title"], "values": field.get("x-labels", {})} for name, field in fields.items()}

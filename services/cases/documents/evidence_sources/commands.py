@@ -4,15 +4,18 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Final
 
 from chassis.crypto.encryption import DataCipher
+from chassis.db import feature_gates
 from chassis.db.database import Session
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.evidence_kinds import Kind
+from services.cases.catalogue.links import store as links
+from services.cases.catalogue.registry_kinds import is_listed, list_holder_keys
 from services.cases.documents.evidence_sources import domain, store
 from services.cases.documents.evidence_sources.agreements import Known
 from services.cases.documents.evidence_sources.domain import ClaimedQuestion, Registry
@@ -34,13 +37,20 @@ def add_registry(
     plain: bool,
     now: datetime,
     is_library: bool = False,
+    gives_lists: bool = False,
 ) -> Registry:
     """Add a register that answers for `owner`, a department or an organisation. An existing register is changed.
 
     A library is the government's own and needs no agreement, even if its owner has no service in this city.
     """
     is_department = is_library or owner in known.departments
-    registry = Registry(name, owner, is_department, url.rstrip("/"), client_id, tuple(dict.fromkeys(kinds)))
+    registry = Registry(
+        name, owner, is_department, url.rstrip("/"), client_id, tuple(dict.fromkeys(kinds)), gives_lists
+    )
+    if gives_lists:
+        _require_lists_allowed(session, registry)
+        listed = [code for code in links.load(session).types if is_listed(code) and list_holder_keys(code)]
+        known = replace(known, results=[*known.results, *listed])
     domain.require_registry(registry, known, plain=plain)
     previous = store.get_registry(session, name)
     if previous is not None and not previous.kinds:
@@ -50,6 +60,15 @@ def add_registry(
         store.finish_of_registry(session, name, ENDED, now)
     store.save_registry(session, registry, now)
     return registry
+
+
+def _require_lists_allowed(session: Session, registry: Registry) -> None:
+    if not registry.is_department:
+        # an agreement names fields, and cannot limit what a library labels itself
+        raise InvalidInput([Fault(pointer="/lists", rule="listsOfGovernment", value=registry.owner)])
+    # Version skew with 0.9: its worker asks for no list, and its replicas cannot read one.
+    if not feature_gates.is_finished(session, "1.0.0"):
+        raise InvalidInput([Fault(pointer="/lists", rule="listsAfterUpgrade", value=True)])
 
 
 def end_registry(session: Session, name: str, now: datetime) -> None:
@@ -72,6 +91,7 @@ class EvidenceQuery:
     source: str
     kind: Kind | None
     item: str
+    accepts_list: bool = False
 
 
 def ask(
@@ -83,12 +103,13 @@ def ask(
     asked in other ways. A repeated call adds nothing.
     """
     kind = query.kind
-    registry = store.find_registry(session, query.source, kind.code) if kind else None
+    registry = store.find_registry(session, query.source, kind.code, for_list=query.accepts_list) if kind else None
     if kind is None or registry is None or not kind.keys_validator.is_valid(dict(keys)):
         return False
     question = str(uuid.uuid5(uuid.UUID(query.evidence), str(query.asks)))
     about = (question, query.evidence, query.number, query.asks)
-    store.add_question(session, cipher, ClaimedQuestion(*about, registry, kind.code, query.item, 0, keys), until, now)
+    claimed = ClaimedQuestion(*about, registry, kind.code, query.item, 0, keys, accepts_list=query.accepts_list)
+    store.add_question(session, cipher, claimed, until, now)
     return True
 
 

@@ -18,6 +18,11 @@ _IN_LIBRARY = (
     "cn-retirement-certificate",
     "cn-employment-card",
     "cn-credit-code-certificate",
+    "cn-property-certificate",
+    "cn-vehicle-licence",
+    "cn-vehicle-registration",
+    "cn-diploma",
+    "cn-food-business-licence",
 )
 REGISTERS = {
     "hospital": ("city-hospital", False, ("birth-medical-certificate",)),
@@ -39,6 +44,7 @@ def seed_registers(session: Session, url: str | None, now: datetime) -> None:
     """
     if url is not None:
         for name, (owner, is_department, kinds) in REGISTERS.items():
-            store.save_registry(session, Registry(name, owner, is_department, f"{url}/{name}", "onehall", kinds), now)
+            registry = Registry(name, owner, is_department, f"{url}/{name}", "onehall", kinds, name == "library")
+            store.save_registry(session, registry, now)
     terms = Terms({"birth-medical-certificate": None}, ("birth-registration", "newborn-insurance"), now, now + _YEARS)
     store.add_agreement(session, "city-hospital", _REFERENCE, terms, now)

@@ -18,6 +18,7 @@ class Registry:
     """A register of evidence.
 
     `owner` is the department or organisation for which it answers; `kinds` are the kinds of evidence that it has.
+    With `gives_lists`, it responds with all of a holder's documents of a type, and states the facts of each type.
     """
 
     name: str
@@ -26,6 +27,7 @@ class Registry:
     url: str
     client_id: str
     kinds: tuple[str, ...]
+    gives_lists: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +48,7 @@ class ClaimedQuestion:
     attempts: int
     keys: Mapping[str, str] = field(repr=False)
     national_code: str | None = None
+    accepts_list: bool = False
 
 
 def require_registry(registry: Registry, known: Known, *, plain: bool) -> None:

@@ -62,7 +62,8 @@ _CLAIM = text(
         ORDER BY due.next_attempt_at, due.id LIMIT :most
     )
     RETURNING CAST(id AS text) AS id, CAST(evidence AS text) AS evidence, number, asks, registry, kind, item,
-        attempts, keys, (SELECT national_code FROM document_type_sources WHERE type = kind) AS national_code
+        attempts, keys, accepts_list,
+        (SELECT national_code FROM document_type_sources WHERE type = kind) AS national_code
     """
 ).bindparams(bindparam("now", type_=DateTime(timezone=True)), bindparam("taken_until", type_=DateTime(timezone=True)))
 
@@ -96,10 +97,12 @@ def get_registry(session: Session, name: str) -> Registry | None:
     return None if row is None else _registry(row)
 
 
-def find_registry(session: Session, owner: str, kind: str) -> Registry | None:
+def find_registry(session: Session, owner: str, kind: str, *, for_list: bool = False) -> Registry | None:
     """Return the active register that answers for `owner` and has this kind of evidence."""
     row = registries.c
     found = select(*_REGISTRY).where(row.owner == owner, literal(kind) == any_(row.kinds), row.ended_at.is_(None))
+    if for_list:
+        found = found.where(row.gives_lists)
     first = session.execute(found.order_by(row.name).limit(1)).one_or_none()
     return None if first is None else _registry(first)
 
@@ -137,6 +140,7 @@ def add_question(
         "asks": question.asks,
         "kind": question.kind,
         "item": question.item,
+        "accepts_list": question.accepts_list,
         "keys": cipher.encrypt(json.dumps(dict(question.keys)).encode(), question.id.encode()),
         "next_attempt_at": now,
         "until": until,
@@ -182,7 +186,14 @@ def claim(
             about = (row.id, row.evidence, row.number, row.asks)
             claimed.append(
                 ClaimedQuestion(
-                    *about, by_name[row.registry], row.kind, row.item, row.attempts, keys, row.national_code
+                    *about,
+                    by_name[row.registry],
+                    row.kind,
+                    row.item,
+                    row.attempts,
+                    keys,
+                    row.national_code,
+                    row.accepts_list,
                 )
             )
     return claimed

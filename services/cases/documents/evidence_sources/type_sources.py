@@ -18,10 +18,10 @@ _NATIONAL_CODE: Final = re.compile("[0-9A-Z]{18}[0-9]{3}")
 
 _PROVIDERS: Final = text(
     """
-    SELECT type, owner, is_department, true AS is_register, name FROM registries, unnest(kinds) AS type
+    SELECT type, owner, is_department, true AS is_register, gives_lists, name FROM registries, unnest(kinds) AS type
     WHERE type = ANY(:types) AND ended_at IS NULL AND (rests_until IS NULL OR rests_until <= :now)
     UNION ALL
-    SELECT type, department, true, false, '' FROM document_type_sources
+    SELECT type, department, true, false, false, '' FROM document_type_sources
     WHERE type = ANY(:types) AND department IS NOT NULL
     ORDER BY is_register DESC, type, name
     """
@@ -42,6 +42,7 @@ class Provider:
     owner: str
     is_department: bool
     is_register: bool
+    gives_lists: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +56,7 @@ class TypeSettings:
 def list_providers(session: Session, types: Collection[str], now: datetime) -> list[Provider]:
     """Registers come first. One whose circuit breaker is open is left out."""
     rows = session.execute(_PROVIDERS, {"types": list(types), "now": now})
-    return [Provider(row.type, row.owner, row.is_department, row.is_register) for row in rows]
+    return [Provider(row.type, row.owner, row.is_department, row.is_register, row.gives_lists) for row in rows]
 
 
 def load_settings(session: Session) -> dict[str, TypeSettings]:

@@ -6,6 +6,8 @@
 `{"result": "not-found"}`. A register that is overloaded or down responds with 429 or 503 with `Retry-After`. Only https
 is used, except in local runs. The search keys are in the body, because servers on the way log URLs.
 
+A request with `accepts_list` gets `documents` in place of `fields` (`onehall.contracts.records.documents`).
+
 A register of records has the scope `records` and `POST <url>/v1/records` (`onehall.contracts.records`).
 
 An answer that does not match its schema is ignored, and so is a 404 whose body does not say `not-found`. Otherwise a
@@ -17,7 +19,7 @@ from __future__ import annotations
 import asyncio
 import json
 import time
-from collections.abc import AsyncIterator, Callable, Mapping
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -30,19 +32,20 @@ import httpx2
 from chassis.domain.name_comparison import is_same_name
 from chassis.net.ca_bundle import authorities_for
 from chassis.net.proxy_transport import AsyncProxied
-from onehall.contracts.records import protocol
-from services.cases.catalogue.evidence_kinds import Kind
+from onehall.contracts.records import documents, protocol
+from onehall.contracts.records.documents import ListedDocument
+from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, Kind
 from services.cases.rules import validation
 
 CONNECT_SECONDS: Final = 3.0
 ANSWER_SECONDS: Final = 10.0
 """The timeout for one attempt to ask a register, in seconds. It includes the request for a token."""
 
-MAX_RESPONSE_BYTES: Final = 65_536
+MAX_RESPONSE_BYTES: Final = documents.MAX_BYTES
 MAX_RETRY_AFTER: Final = 3_600.0
 _CONNECT_RETRIES: Final = 1
 _TOKEN_MARGIN_SECONDS: Final = 30
-EVIDENCE_SCOPE: Final = "evidence"
+EVIDENCE_SCOPE: Final = documents.SCOPE
 _ABOUT_ONE_RECORD: Final = frozenset({200, 400, 404, 409, 422, 500})
 """One person's data can cause these status codes. All others mean that the register is unavailable."""
 
@@ -68,6 +71,13 @@ class Question:
     purpose: str
     national_code: str | None = None
     """The type's code in a library of certificates, if the city has entered it."""
+    accepts_list: bool = False
+    needs_facts: bool = False
+    """Whether a document counts only with the facts of its type. Registers that give no lists keep their schema."""
+
+    @property
+    def holder_number(self) -> str:
+        return self.keys.get(ID_NUMBER) or self.keys.get(CREDIT_CODE, "")
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +91,7 @@ class Answer:
     fields: Mapping[str, Any] = field(default_factory=dict, repr=False)
     valid_until: date | None = None
     holders: Mapping[str, str] = field(default_factory=dict, repr=False)
+    listed: Sequence[ListedDocument] = field(default=(), repr=False)
 
 
 class NoAnswer(Exception):
@@ -99,8 +110,8 @@ class NoAnswer(Exception):
         return float(self.args[1]) if len(self.args) > 1 else 0.0
 
 
-class _RecordTooLarge(Exception):
-    pass
+class _TooMany(Exception):
+    """A record has too many rows, or a list too many documents. That is no fault of the register."""
 
 
 _OF_RESULT: Final = {Result.PROVIDED: 200, Result.NEEDS_CITIZEN: 200, Result.NOT_FOUND: 404}
@@ -135,11 +146,17 @@ class HttpRegistry:
         self._token: tuple[str, float] = ("", 0)
 
     async def look_up(self, question: Question) -> Answer:
-        payload = {"kind": question.kind.code, "keys": dict(question.keys), "purpose": question.purpose}
+        payload: dict[str, Any] = {"kind": question.kind.code, "keys": dict(question.keys), "purpose": question.purpose}
         if question.national_code:
             payload["national_code"] = question.national_code
+        if question.accepts_list:
+            payload["accepts_list"] = True
+        max_bytes = documents.MAX_LIST_BYTES if question.accepts_list else None
         async with _one_attempt(ANSWER_SECONDS):
-            return _answer(question.kind, *await self._request("/v1/evidence", question.id, payload))
+            try:
+                return _answer(question, *await self._request(documents.PATH, question.id, payload, max_bytes))
+            except _TooMany:
+                return Answer(Result.NEEDS_CITIZEN)
 
     async def fetch_record(
         self, enquiry_id: str, request: protocol.RecordRequest, now: datetime
@@ -147,8 +164,10 @@ class HttpRegistry:
         """Raise `NoAnswer` if the register is unavailable, and `InvalidResponse` if only this record may be broken."""
         async with _one_attempt(protocol.TIMEOUT_SECONDS):
             try:
-                status, body, headers = await self._request(protocol.PATH, enquiry_id, request.to_body())
-            except _RecordTooLarge:
+                status, body, headers = await self._request(
+                    protocol.PATH, enquiry_id, request.to_body(), protocol.MAX_BYTES
+                )
+            except _TooMany:
                 return "too-many-rows"
         if status not in _ABOUT_ONE_RECORD:
             raise NoAnswer(f"status-{status}", _retry_after(headers))
@@ -161,10 +180,12 @@ class HttpRegistry:
     async def close(self) -> None:
         await self._http.aclose()
 
-    async def _request(self, path: str, key: str, payload: Mapping[str, Any]) -> tuple[int, bytes, Mapping[str, str]]:
+    async def _request(
+        self, path: str, key: str, payload: Mapping[str, Any], max_bytes: int | None
+    ) -> tuple[int, bytes, Mapping[str, str]]:
         for is_last in (False, True):
             headers = {"Authorization": f"Bearer {await self._access_token()}", "Idempotency-Key": key}
-            response = await self._post(path, headers=headers, json=payload)
+            response = await self._post(path, max_bytes, headers=headers, json=payload)
             if response[0] != httpx2.codes.UNAUTHORIZED or is_last:
                 break
             # the register has revoked the token before it expired
@@ -188,17 +209,20 @@ class HttpRegistry:
         self._token = (token, requested_at + lifetime - _TOKEN_MARGIN_SECONDS)
         return token
 
-    async def _post(self, path: str, **sent: Any) -> tuple[int, bytes, Mapping[str, str]]:
-        """Send a request and return the response. Reading stops when it is larger than any valid answer."""
+    async def _post(self, path: str, max_bytes: int | None = None, **sent: Any) -> tuple[int, bytes, Mapping[str, str]]:
+        """Send a request and return the response. Reading stops when it is larger than any valid answer.
+
+        `max_bytes` is the limit for a record or a list.
+        """
         body = b""
         async with self._http.stream("POST", path, **sent) as response:
-            is_record = path == protocol.PATH and response.status_code == httpx2.codes.OK
+            limit = max_bytes if response.status_code == httpx2.codes.OK else None
             # raw bytes are read, because compressed data could unpack to a thousand times its size
             async for chunk in response.aiter_raw():
                 body += chunk
-                if is_record and len(body) > protocol.MAX_BYTES:
-                    raise _RecordTooLarge
-                if not is_record and len(body) > MAX_RESPONSE_BYTES:
+                if limit and len(body) > limit:
+                    raise _TooMany
+                if not limit and len(body) > MAX_RESPONSE_BYTES:
                     raise NoAnswer("too-large")
         return response.status_code, body, response.headers
 
@@ -232,7 +256,7 @@ def open_registry(url: str, client_id: str, secret: str, scope: str = EVIDENCE_S
     return HttpRegistry(http, client_id, secret, scope=scope)
 
 
-def _answer(kind: Kind, status: int, body: bytes, headers: Mapping[str, str]) -> Answer:
+def _answer(question: Question, status: int, body: bytes, headers: Mapping[str, str]) -> Answer:
     """Read an answer. Raise `NoAnswer` if it breaks the rules of the interface."""
     if status not in _OF_RESULT.values():
         raise NoAnswer(f"status-{status}", _retry_after(headers))
@@ -247,6 +271,12 @@ def _answer(kind: Kind, status: int, body: bytes, headers: Mapping[str, str]) ->
         raise NoAnswer(f"status-{status}")
     if result is not Result.PROVIDED:
         return Answer(result)
+    if question.accepts_list:
+        return _read_list(question, payload.get("documents"))
+    holder = payload.get("holder_number")
+    if holder and question.holder_number and not documents.is_holder(question.holder_number, str(holder)):
+        return Answer(Result.NOT_FOUND)
+    kind = question.kind
     fields = payload.get("fields")
     if isinstance(fields, dict):
         # registers often pad text with spaces to the width of a column
@@ -255,7 +285,21 @@ def _answer(kind: Kind, status: int, body: bytes, headers: Mapping[str, str]) ->
     # the schema's message is left out, because it repeats the value
     if not kind.fields_validator.is_valid(fields):
         raise NoAnswer("breaks-its-schema")
-    return Answer(result, fields, valid_until)
+    if question.needs_facts and not kind.fields.keys().isdisjoint(documents.list_missing_facts(kind.code, fields)):
+        return Answer(Result.NEEDS_CITIZEN)
+    return Answer(result, {name: fields[name] for name in kind.fields if name in fields}, valid_until)
+
+
+def _read_list(question: Question, entries: object) -> Answer:
+    try:
+        found = documents.read_list(question.kind.code, question.holder_number, entries)
+    except documents.TooManyDocuments:
+        raise _TooMany from None
+    except protocol.InvalidResponse:
+        raise NoAnswer("breaks-its-schema") from None
+    if found.documents:
+        return Answer(Result.PROVIDED, listed=found.documents)
+    return Answer(Result.NEEDS_CITIZEN if found.incomplete else Result.NOT_FOUND)
 
 
 def _retry_after(headers: Mapping[str, str]) -> float:

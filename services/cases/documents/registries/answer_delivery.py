@@ -9,7 +9,7 @@ from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.catalogue import handovers
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import commands as evidence_commands
-from services.cases.documents.evidence import domain
+from services.cases.documents.evidence import domain, listed_documents
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.source_requests_and_history import lock_owner
 from services.cases.documents.evidence_sources.domain import ClaimedQuestion
@@ -30,6 +30,8 @@ def deliver(tx: Transaction, claimed: ClaimedQuestion, answer: Answer) -> bool:
         return False
     if found[0].source != claimed.registry.owner:
         return False
+    if answer.listed:
+        return _deliver_list(tx, *found, answer)
     # the worker has no copy of the city, from which the service's transactions know who has inherited a case
     outbox.route_to_successors(tx.session, handovers.load(tx.session).successors)
     try:
@@ -37,6 +39,18 @@ def deliver(tx: Transaction, claimed: ClaimedQuestion, answer: Answer) -> bool:
     except (ActionNotAllowed, NotPermitted, NotFound):
         # the consent has ended
         return False
+    return True
+
+
+def _deliver_list(tx: Transaction, evidence: domain.Evidence, content: domain.Content, answer: Answer) -> bool:
+    if not content.is_from_list or evidence.awaits_pick or not domain.is_consented(evidence, tx.now):
+        return False
+    today = filing_day(tx.now)
+    valid = [document for document in answer.listed if document.valid_until is None or document.valid_until >= today]
+    if valid:
+        listed_documents.save_list(tx, evidence, content, valid)
+    else:
+        evidence_commands.take_answer(tx, evidence.id, domain.Answer(domain.NEEDS_CITIZEN))
     return True
 
 

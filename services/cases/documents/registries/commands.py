@@ -63,7 +63,15 @@ def question_of(claimed: ClaimedQuestion, kind: Kind | None) -> Question:
     """Return the question. Raise `NoAnswer` if the catalogue no longer describes what was asked for."""
     if kind is None:
         raise NoAnswer("unknown-kind")
-    return Question(claimed.id, kind, claimed.keys, claimed.item, claimed.national_code)
+    return Question(
+        claimed.id,
+        kind,
+        claimed.keys,
+        claimed.item,
+        claimed.national_code,
+        accepts_list=claimed.accepts_list,
+        needs_facts=claimed.registry.gives_lists,
+    )
 
 
 def settle(session: Session, attempts: Sequence[Attempt], deliver: Deliver, now: datetime) -> list[str]:
@@ -97,7 +105,7 @@ def _hand_on(session: Session, claimed: ClaimedQuestion, answer: Answer, deliver
         given, word = Answer(Result.NEEDS_CITIZEN), NOT_ALLOWED
     else:
         holders = holders_in(claimed.kind, answer.fields)
-        given = Answer(answer.result, allowed.narrow(answer.fields), answer.valid_until, holders)
+        given = Answer(answer.result, allowed.narrow(answer.fields), answer.valid_until, holders, answer.listed)
         word = str(answer.result)
     try:
         with session.begin_nested():

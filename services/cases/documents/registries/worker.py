@@ -14,6 +14,7 @@ from chassis.observability import dependency_health, tracing
 from chassis.runtime.delivery_worker import Clock, DeliveryWorker
 from chassis.util import clock, failpoints
 from services.cases.catalogue.evidence_kinds import Kind
+from services.cases.catalogue.registry_kinds import make_general_kind
 from services.cases.documents.evidence_sources.domain import ClaimedQuestion, Registry
 from services.cases.documents.registries import commands
 from services.cases.documents.registries.adapter import Answer, HttpRegistry, NoAnswer, open_registry
@@ -62,7 +63,8 @@ class RegistryWorker(DeliveryWorker[ClaimedQuestion, Answer | NoAnswer]):
         dependency = dependency_health.register(message.registry.name)
         try:
             with dependency_health.timed(dependency, NoAnswer):
-                question = commands.question_of(message, self._kinds[message.kind])
+                kind = make_general_kind(message.kind) if message.accepts_list else self._kinds[message.kind]
+                question = commands.question_of(message, kind)
                 answer = await self._adapter_of(message.registry).look_up(question)
         except NoAnswer as none:
             dependency_health.mark_down(dependency, none.word)
@@ -77,7 +79,7 @@ class RegistryWorker(DeliveryWorker[ClaimedQuestion, Answer | NoAnswer]):
     def take_due(self, session: Session, busy: Mapping[str, int], limit: int, now: datetime) -> list[ClaimedQuestion]:
         due = commands.take_due(session, self._cipher, self._secrets.keys(), busy, limit, now)
         # this runs in a thread, and the catalogue may have to be read for it
-        self._kinds |= {kind: self._kind_of(kind) for kind in {each.kind for each in due}}
+        self._kinds |= {kind: self._kind_of(kind) for kind in {each.kind for each in due if not each.accepts_list}}
         return due
 
     def settle(self, session: Session, finished: Sequence[Attempt], now: datetime) -> Callable[[], None]:

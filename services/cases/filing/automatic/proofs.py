@@ -18,6 +18,7 @@ from services.cases.core.renewal_period import is_renewable
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import find_matches, list_comparable
 from services.cases.documents.attachments.domain import CLEAN, COUNTED, Attachment
+from services.cases.documents.evidence import listed_documents
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.domain import CERTIFICATE, USED, Content, Evidence, is_good
 from services.cases.documents.evidence.form_comparison import compare_document
@@ -110,13 +111,16 @@ def _compare_evidence(
         if content.record_type:
             # no rule judges what a record says, such as a frozen account, so an officer reads it
             yield evidence.document, DocumentComparison()
-        fields = content.fields
+        fields = listed_documents.reveal(content).fields
         if evidence.origin == CERTIFICATE:
             # release 0.6 has also copied into drafts what the certificate's holder had only stated
             fields = {name: fields[name] for name in proved.get(evidence.origin_id or "", ()) if name in fields}
         if evidence.status == USED and is_good(evidence, filing_day(tx.now)) and fields:
             usable = replace(content, fields=fields)
-            yield evidence.document, compare_document(item.description, form, evidence, usable, tx.catalogue)
+            comparison = compare_document(item.description, form, evidence, usable, tx.catalogue)
+            if content.is_from_list:
+                comparison = listed_documents.discount_holder_only(comparison)
+            yield evidence.document, comparison
 
 
 def _list_uploads(files: Sequence[Attachment]) -> dict[str, bool]:

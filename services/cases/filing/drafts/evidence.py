@@ -23,7 +23,6 @@ from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import consent as evidence_consent
 from services.cases.documents.evidence import domain, fetchable_documents, form_comparison, joint_sharing, store, views
-from services.cases.documents.evidence.applicant_decisions import WITHDRAWN
 from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.form_comparison import save_check
 from services.cases.documents.evidence.invalidation_on_form_change import fits, is_outdated
@@ -253,7 +252,7 @@ def _query_registry(tx: Transaction, lookup: RegistryLookup, evidence: Evidence,
 def end_consent(tx: Transaction, evidence: Evidence) -> Evidence:
     """End the consent, and delete the registry's response."""
     withdrawn = domain.withdrawn(evidence)
-    store.end_consent(tx.session, evidence.id, WITHDRAWN, tx.now)
+    store.end_consent(tx.session, evidence.id, store.WITHDRAWN, tx.now)
     store.save_content(tx.session, tx.ciphers.evidence, evidence.id, None)
     store.save(tx.session, withdrawn)
     source_commands.withdraw(tx.session, evidence.id, tx.now)

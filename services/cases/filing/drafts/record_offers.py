@@ -6,7 +6,6 @@ can be uploaded. Drafts of items without records need no query for any of this.
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
@@ -14,7 +13,6 @@ from typing import Any, Final
 
 from chassis.domain.responses.documents import BY_UPLOAD, ChoiceView, OfferView, RecordTerms
 from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.questions import conditional_documents
 from onehall.contracts.records.protocol import Holder
 from services.cases.catalogue.evidence_kinds import ID_NUMBER
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -26,6 +24,7 @@ from services.cases.documents.attachments import store as attachments
 from services.cases.documents.evidence import domain, joint_sharing, reading, record_documents, store, views
 from services.cases.documents.evidence.domain import Content, Evidence
 from services.cases.documents.evidence.invalidation_on_form_change import fits
+from services.cases.documents.evidence.linked_documents import list_shared
 from services.cases.documents.evidence.record_documents import RecordDocument, list_record_documents
 from services.cases.documents.evidence.source_requests_and_history import enter_fetched, new_from
 from services.cases.documents.records import access, enquiries, enquiry_store
@@ -170,20 +169,17 @@ def _list_needs(catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, A
     if not any(list_rules(catalogue.get(code).description) for code in parts):
         return {}
     needs = {}
-    askers: Counter[str] = Counter()
     for part in parts.values():
         own = catalogue.get(part.item).description
         form = part.form_of(answers, own.get("form", {"properties": {}}))
-        for described in conditional_documents.resolve(own, form).get("documents", ()):
-            askers[joint_code(part.documents, described["code"])] += 1
         if part.needs:
             # it begins later, so it has no case to take the record
             continue
         for code, found in list_record_documents(own, form).items():
             fills = {part.fields[name]: source for name, source in found.rule.fills.items() if name in part.fields}
             needs[joint_code(part.documents, code)] = _Need(part.item, found, form, fills)
-    # a record serves one case, so it cannot stand for a material that several parts share
-    return {code: need for code, need in needs.items() if askers[code] == 1}
+    shared = list_shared(catalogue, item, answers)
+    return {code: need for code, need in needs.items() if code not in shared}
 
 
 def _load_offered(tx: Transaction, applicant: str) -> dict[str, RecordSource]:

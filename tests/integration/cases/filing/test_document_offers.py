@@ -1,17 +1,14 @@
 """Linked documents of imported guides come from certificates and registers, and only the applicant's own."""
 
-import asyncio
 import json
 import re
 import uuid
-from datetime import date
 from functools import partial
 
 import pytest
 
 from chassis.db.job_scheduler import Due
 from chassis.util import clock
-from cli.local.fakes.evidence_registries import LIBRARY_SECRET
 from cli.local.fakes.population_registry import Register
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
@@ -20,21 +17,15 @@ from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.core.grounds.domain import Check, Ground, Source
 from services.cases.documents.evidence.commands import pass_limit
-from services.cases.documents.registries.answer_delivery import deliver
 from services.cases.documents.registries.kind_lookup import KindLookup
-from services.cases.documents.registries.worker import RegistryWorker
 from services.cases.item_editing.linking import commands as linking
-from tests.support.cases.driver import LiveDriver
 from tests.support.cases.grounds import load_issued
+from tests.support.cases.library import OFFICER, Applicant, LibraryDriver, guide
 from tests.support.cases.registries import serving
 from tests.support.cases.transactions import transaction
 from tests.support.factories.companies import new_credit_code
-from tests.support.factories.encryption_keys import CIPHERS
-from tests.support.factories.id_numbers import new_id_number
 from tests.support.gateway.item_editing import PageForm, staff_client
-from tests.support.servers.command_line import call_command
 
-OFFICER = Actor("olive", "web", roles=("officer",), department="agriculture")
 LICENCE = {
     "code": "cn-mining-licence",
     "name": "采矿许可证",
@@ -42,12 +33,6 @@ LICENCE = {
     "electronic": True,
     "effect": "issues",
 }
-
-
-def guide(code, *materials, **more):
-    source = {"code": code, "name": f"{code}登记", "department": "agriculture", "region": "511602", "audience": "any"}
-    documents = {f"m-{number}": material for number, material in enumerate(materials)}
-    return source | {"generated": True, "promised_days": 3, "statutory_days": 9, "documents": documents} | more
 
 
 BUS_CARD = {"effect": "decides", "fields": ["full_name", "registered_address"]}
@@ -65,69 +50,6 @@ GUIDES = [
     guide("blasting", "采矿许可证"),
 ]
 BUNDLE = {"code": "both", "name": "联办", "summary": "联办", "department": "agriculture", "region": "511602"}
-
-
-class LibraryDriver(LiveDriver):
-    def __init__(self, database, register, url):
-        super().__init__(database)
-        self.library = register.others["/library"]
-        self.url = f"{url}/library"
-
-    def run(self, *arguments):
-        environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": self.database.url}
-        return call_command(environment, "registry", *arguments)[0]
-
-    def ask_library(self):
-        def hand_on(session, question, answer):
-            return deliver(transaction(session), question, answer)
-
-        async def work():
-            secrets = {"library": LIBRARY_SECRET}
-            kinds = KindLookup(self.database, cache.LiveCatalogue())
-            worker = RegistryWorker(self.database, CIPHERS.questions, secrets, hand_on, kinds.find)
-            await worker.send_due()
-            await worker.close()
-
-        asyncio.run(work())
-
-    def requests(self, number):
-        listed = self.replica.call("list_evidence_requests", None, 50, actor=OFFICER)["items"]
-        return [request for request in listed if request["number"] == number]
-
-
-class Applicant:
-    """The fake library knows those who were born in 1891, and fails for 1892."""
-
-    def __init__(self, city, item, born=1891):
-        self.subject = str(uuid.uuid4())
-        self.call = partial(city.replica.call, actor=Actor(self.subject, "web", scopes=("cases",), acr=2))
-        self.form = {"full_name": "陈大山", "id_number": new_id_number(date(born, 1, 1)), "telephone": "13800000000"}
-        self.account = dict.fromkeys(("phone", "email", "postal_address", "language")) | {
-            "name": "陈大山",
-            "is_name_confirmed": True,
-            "documents": [["id_number", self.form["id_number"]]],
-            "verification": {"method": "registry", "at": clock.now().isoformat()},
-        }
-        self.draft = str(uuid.uuid4())
-        self.form = self.call("get_item", item)["example"] | self.form
-        self.call("save_draft", self.draft, item, self.form, 0)
-
-    def choose(self, choices):
-        return self.call("choose_documents", self.draft, choices, self.account)
-
-    def documents(self):
-        return self.call("list_documents", {"draft": self.draft})
-
-    def file(self, method="submit_draft", **options):
-        return self.call(method, self.draft, account=self.account, **options)["number"]
-
-    def upload(self, document):
-        file = self.call("begin_attachment", {"draft": self.draft}, document, "scan.jpg", 3)
-        checked = {"media_type": "image/jpeg", "sha256": "0" * 64}
-        self.call("receive_part", file["id"], 0, "000000000000-0123456789abcdef", 3, True, checked)
-
-    def statuses(self, number):
-        return [evidence["status"] for evidence in self.call("list_evidence", number)["items"]]
 
 
 @pytest.fixture(scope="module")

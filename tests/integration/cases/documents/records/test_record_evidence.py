@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from gateway.pages.filing import document_offers
-from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, StepUpRequired
 from onehall.contracts.records.protocol import Period
 from services.cases.catalogue.source import publishing
@@ -18,7 +18,14 @@ from services.cases.catalogue.source.joint_proposal import complete
 from tests.support.cases.additions import API_OFFICER
 from tests.support.cases.bundles import bundle_source
 from tests.support.cases.linking import SUPERVISOR, guide
-from tests.support.cases.record_evidence import BALANCE, EMPLOYER, Withdrawals, state_balance
+from tests.support.cases.record_evidence import (
+    BALANCE,
+    EMPLOYER,
+    Withdrawals,
+    list_readers,
+    list_stand_ins,
+    state_balance,
+)
 from tests.support.cases.records import RecordDriver
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_id_number
@@ -45,30 +52,6 @@ def person(services, register):
 @pytest.fixture
 def retiree(person):
     return person.given(item="linked", record="m-1")
-
-
-def list_stand_ins(person):
-    """Return those who may work on the person's application, but not read their record."""
-    citizen = person.citizen
-    return {
-        "level 2": replace(citizen, acr=2),
-        "agent": replace(citizen, act="bob", mandate=Mandate(item=person.item)),
-        "guardian": replace(citizen, act="bob"),
-        "client without the scope": replace(citizen, client="wallet"),
-        "written authority": replace(person.at_counter, checks=("authority",), acr=2),
-        "visit without the card": replace(person.at_counter, checks=("code",)),
-    }
-
-
-def list_readers(person):
-    citizen = person.citizen
-    return [
-        citizen,
-        replace(citizen, client="app-pages", channel="app"),
-        replace(citizen, client="kiosk", channel="kiosk"),
-        replace(citizen, client="wallet", scopes=("cases", "records")),
-        person.at_counter,
-    ]
 
 
 def shows_balance(response):
