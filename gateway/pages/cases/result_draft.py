@@ -62,7 +62,7 @@ class ShownDraft:
     """The values of the entries' inputs, by their names."""
     errors: Mapping[str, str]
     """By the id of the input."""
-    open_entries: list[str]
+    open_entries: dict[str, object]
     folded_entries: list[str]
     hidden_fields: list[tuple[str, str]]
     may_request_account: bool
@@ -86,6 +86,8 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
     )
     typed = {name: str(value) for name, value in inputs.items() if name.startswith(PREFIX)}
     asked = {name: asking for name, asking in draft["asks"].items() if asking != "no"}
+    if asked.get("concerned") == "folded" and _needs_person_or_nobody(faults, typed):
+        asked["concerned"] = "required"
     in_use = {name.split(".")[1] for name, text in (typed | errors).items() if text and "." in name}
     earlier = file.get("earlier_cases")
     if earlier and any("details" in other and other["details"]["finding"] == "granted" for other in earlier["items"]):
@@ -107,7 +109,7 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
         unstated=in_words(draft["unstated"], translate),
         typed=typed,
         errors=errors,
-        open_entries=[name for name in asked if name not in folded],
+        open_entries={name: asking for name, asking in asked.items() if name not in folded},
         folded_entries=folded,
         may_request_account=file.get("may_request_account", False) and "request_correction" in file["actions"],
         hidden_fields=[
@@ -118,6 +120,11 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
             (result_edits.PREFILLED, " ".join(result_edits.mark_prefilled(*pair) for pair in prefilled.items())),
         ],
     )
+
+
+def _needs_person_or_nobody(faults: Sequence[Fault], typed: Mapping[str, str]) -> bool:
+    """An answer needs that once the officer has said that it is no request for government information."""
+    return f"{PREFIX}concerns_nobody" in typed or any(fault["rule"] == "personOrNobody" for fault in faults)
 
 
 def _list_prefilled(file: CaseFile) -> dict[str, Any]:

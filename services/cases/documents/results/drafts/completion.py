@@ -8,6 +8,7 @@ from decimal import Decimal
 from typing import Any
 
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries
+from chassis.domain.withholding import NOT_APPLICABLE
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.result_fields import AT_MOST, LICENCE_NUMBER, LIMITS_PAYMENT, VALID_UNTIL
 from services.cases.core.second_officer.requirement import may_displace
@@ -40,7 +41,11 @@ def complete(tx: Transaction, basis: Basis, sent: Details, client: Client, note:
     entered = sent.result or {}
     _require_unchanged(tx, shown, entered.get("digest"), client)
     edits = _read_valid(tx, shown, entered)
-    faults = list(_list_entry_faults(tx, shown, edits, client))
+    asked = proposal.list_asked(tx, shown)
+    if client.is_page and basis.is_answer and sent.withholding == NOT_APPLICABLE and asked["concerned"] == "folded":
+        # The draft took the enquiry for a request for government information, which anybody may read.
+        asked["concerned"] = "required"
+    faults = list(_list_entry_faults(tx, shown, asked, edits, client))
     try:
         granted = require_granted(tx, basis.case, basis.plan, sent, client)
     except InvalidInput as error:
@@ -103,8 +108,9 @@ def _read_valid(tx: Transaction, shown: Draft, sent: Mapping[str, Any]) -> Edits
     return replace(edits, values={**edits.values, **values, **removed})
 
 
-def _list_entry_faults(tx: Transaction, shown: Draft, edits: Edits, client: Client) -> Iterator[Fault]:
-    asked = proposal.list_asked(tx, shown)
+def _list_entry_faults(
+    tx: Transaction, shown: Draft, asked: AskedEntries, edits: Edits, client: Client
+) -> Iterator[Fault]:
     for name, asking in asked.items():
         if asking == "no" and getattr(edits, name) != getattr(shown.entries.edits, name):
             yield make_fault(name, "notEditable")

@@ -88,6 +88,15 @@ def test_the_officer_overrules_the_guess(office):
     assert [office.printed(number)["title"] for number in (refused, approved)] == ["不予办理决定书", "准予办理决定书"]
 
 
+def test_an_enquiry_that_was_taken_for_a_request_still_says_whom_it_concerns(office):
+    number = office.apply("confirmed")
+    typed = REPLY | {"withholding.approved": "not-applicable"}
+    asked = office.press(number, typed)
+    assert asked.status_code == 422
+    assert 'name="result.concerns_nobody"' in asked.text
+    assert office.press(number, typed | {"result.concerns_nobody": "yes"}, asked).status_code == 303
+
+
 def test_other_services_ask_nothing(office):
     number = office.apply("dog")
     assert "withholding" not in office.open(number).text
