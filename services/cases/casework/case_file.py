@@ -395,8 +395,7 @@ def _list_requestable(
     named = outstanding_requests.list_requestable(item, found.form, history)
     if tx.actor.subject == found.case.applicant or found.case.status in states.ENDED:
         return named
-    account = for_whom_correction.list_missing_account(tx, find_subject(tx, found))
-    return outstanding_requests.add_account(named, account)
+    return outstanding_requests.add_always_requestable(tx, named, find_subject(tx, found))
 
 
 def _requestable_again(checklist: Checklist, named: Sequence[Missing]) -> list[dict[str, Any]]:

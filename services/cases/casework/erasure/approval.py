@@ -25,9 +25,13 @@ def _list_erased_answers(tx: Transaction, draft: Draft) -> list[Fault]:
     """A reopened case that has lost a person's number would pass the check for earlier payments."""
     basis = draft.basis
     protection = load_protection(tx, basis.case, basis.earlier)
+    # Until a case is paid, nothing protects the ID numbers in its tables, and any cell may have had one.
+    needs_cells = basis.compares_payments and not protection.is_paid
     errors = []
     for value in list_values(basis.found.form):
-        if value.text == ERASED and protection.identifies(value):
+        if value.text != ERASED:
+            continue
+        if protection.identifies(value) or (needs_cells and value.column):
             pointer = f"/form/{value.name}/{value.row}/{value.column}" if value.column else f"/form/{value.name}"
             errors.append(Fault(pointer=pointer, rule="erasedAnswer", value=True))
     if ERASED in list_person_texts(basis.for_whom.person).values():

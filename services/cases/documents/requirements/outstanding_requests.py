@@ -7,12 +7,14 @@ from dataclasses import replace
 from typing import Any
 
 from chassis.db.database import Session
+from chassis.domain.for_whom import PERSON_REQUEST
+from chassis.domain.text_placeholders import ERASED
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.events import CaseTakenOver
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
-from services.cases.core.holdings.subject import load_subject
+from services.cases.core.holdings.subject import Subject, load_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.for_whom.correction import list_missing_account, may_need_account
@@ -32,14 +34,30 @@ def load_requestable(tx: Transaction, case: Case) -> tuple[Missing, ...]:
     item = tx.item(case.item, case.item_version)
     form = store.load_form(tx, case.number) if item.online_forms else {}
     named = list_requestable(item, form, store.load_history(tx, case.number))
-    if not may_need_account(tx, item):
+    if not (case.reopened_at or may_need_account(tx, item)):
         return named
-    return add_account(named, list_missing_account(tx, load_subject(tx, case.number)))
+    return add_always_requestable(tx, named, load_subject(tx, case.number))
 
 
-def add_account(named: Sequence[Missing], account: Sequence[Missing]) -> tuple[Missing, ...]:
-    """A missing account can always be requested: it is no condition of the grant, and its need may show only late."""
-    return (*named, *(thing for thing in account if thing not in named))
+def add_always_requestable(tx: Transaction, named: Sequence[Missing], subject: Subject) -> tuple[Missing, ...]:
+    """A missing account is no condition of the grant, and its need may show only late. Without what the office has
+    erased, a reopened case could only be refused."""
+    things = [*list_missing_account(tx, subject), *_list_erased(subject)]
+    return (*named, *(thing for thing in things if thing not in named))
+
+
+def _list_erased(subject: Subject) -> list[Missing]:
+    erased = [Missing(field=name) for name, answer in subject.answers.items() if _has_erased_text(answer)]
+    person = subject.for_whom.person
+    if person and ERASED in (person.name, person.id_number):
+        erased.append(Missing(text=PERSON_REQUEST))
+    return erased
+
+
+def _has_erased_text(answer: object) -> bool:
+    if isinstance(answer, list):
+        return any(isinstance(row, dict) and ERASED in row.values() for row in answer)
+    return answer == ERASED
 
 
 def list_requestable(item: ServiceItem, form: Mapping[str, Any], history: Sequence[Any]) -> tuple[Missing, ...]:

@@ -10,6 +10,7 @@ import re
 from collections.abc import Collection, Mapping
 from typing import Any, Final, NotRequired, TypedDict
 
+from chassis.domain.text_placeholders import drop_placeholder
 from onehall.contracts.actors import is_company
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.document_kinds import HeldBy, shipped_types
@@ -229,4 +230,5 @@ def _describe_company(tx: Transaction, result: Result, content: Content, item: S
 
 def mask(name: str | None) -> str | None:
     """Keep only the first character: enough to compare with a document, too little to learn the name."""
+    name = drop_placeholder(name)
     return f"{name[:1]}**" if name else None

@@ -6,9 +6,10 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
+from chassis.domain.for_whom import PERSON_REQUEST
 from chassis.domain.text_placeholders import ERASED
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
 from onehall.contracts.filters import EventFilter, matches
 from services.cases.casework import case_actions
 from services.cases.casework.erasure import queries
@@ -104,6 +105,11 @@ def desk(cases_database):
 def revoke(driver, number):
     with driver.transaction(driver.officer, asked_by=colleague_of(driver.officer).subject) as tx:
         results.revoke(tx, number, "error", "登记有误")
+
+
+def reopen(driver, number):
+    with driver.transaction(driver.officer, asked_by="colleague") as tx:
+        case_actions.act_on_case(tx, number, "reopen", note="复议", versions="*")
 
 
 def decrypt_everything(driver):
@@ -228,8 +234,7 @@ def test_a_refused_claim_loses_its_people_and_is_not_approved_without_them(desk)
     child = ("钱小七", new_id_number())
     say_for_whom(desk, number, "child", *child)
     desk.act(number, "accept_and_refuse", note="钱小七不符合条件")
-    with desk.transaction(desk.officer, asked_by="colleague") as tx:
-        case_actions.act_on_case(tx, number, "reopen", note="复议", versions="*")
+    reopen(desk, number)
     desk.erase_all(number)
     assert "不符合条件" not in decrypt_everything(desk), "the reopening has revoked the refusal"
     desk.act(number, "refuse", note="不予给付")
@@ -239,8 +244,7 @@ def test_a_refused_claim_loses_its_people_and_is_not_approved_without_them(desk)
     notice = desk.call("get_notice", number, 2)
     assert notice["named"] == ERASED
 
-    with desk.transaction(desk.officer, asked_by="colleague") as tx:
-        case_actions.act_on_case(tx, number, "reopen", note="再次复议", versions="*")
+    reopen(desk, number)
     desk.erase_all(number)
     assert not is_stored(desk, child[1])
     assert "钱七" not in str(desk.call("get_notice", number, 2))
@@ -249,12 +253,51 @@ def test_a_refused_claim_loses_its_people_and_is_not_approved_without_them(desk)
     assert {"/form/id_number", "/for_whom/person"} <= {fault["pointer"] for fault in refused.value.faults}
 
 
+def test_a_claim_is_not_paid_without_the_erased_people_of_its_table(desk):
+    number = desk.apply_with_stranger("aid", invoice="INV-20260003", account="6222021234567892", claimed="800")
+    desk.act(number, "accept_and_refuse", note="不符合条件")
+    erase(desk, number, find_key(desk, number, desk.answers["helpers"][0]["number"]))
+    reopen(desk, number)
+    with pytest.raises(InvalidInput, match="/form/helpers/0/number"):
+        desk.act(number, "approve")
+
+
+def test_what_was_erased_can_be_requested_after_an_earlier_correction(desk):
+    desk.become("周九")
+    number = desk.apply_with_stranger("stall")
+    child = ("周小九", new_id_number())
+    say_for_whom(desk, number, "child", *child)
+    desk.act(number, "request_correction", missing=[{"field": "remark"}])
+    desk.act(number, "correct", desk.citizen, form=desk.form | desk.answers | {"remark": "无"})
+    desk.act(number, "accept_and_refuse", note="不符合条件")
+    for typed in (f"{STRANGER}家门口", STRANGER, child[1]):
+        erase(desk, number, find_key(desk, number, typed))
+    reopen(desk, number)
+    erased = [{"field": "place"}, {"field": "helpers"}, {"text": PERSON_REQUEST}]
+    again = desk.call("get_case_file", number, actor=desk.officer)["again"]
+    assert all(thing | {"has_come": False} in again for thing in erased)
+    desk.rpc.answers["rating.list_encounters"] = {"items": []}
+    assert f'value="{PERSON_REQUEST}"' in desk.open(number).text
+    with pytest.raises(CorrectionAlreadyRequested):
+        desk.act(number, "request_correction", missing=[{"field": "other_phone"}])
+    desk.act(number, "request_correction", missing=erased)
+
+
+def test_verify_names_no_erased_holder(desk):
+    desk.become("吴十")
+    number = desk.apply_with_stranger("stall")
+    assert desk.approve(number) == {}
+    code = desk.call("get_result", number)["code"]
+    revoke(desk, number)
+    erase(desk, number, find_key(desk, number, "吴十"))
+    assert desk.call("get_verification", code)["holder"] is None
+
+
 def test_a_new_result_states_no_placeholder(desk):
     number = desk.apply_with_stranger("stall")
     desk.act(number, "accept_and_refuse", note="不符合条件")
     erase(desk, number, find_key(desk, number, f"{STRANGER}家门口"))
-    with desk.transaction(desk.officer, asked_by="colleague") as tx:
-        case_actions.act_on_case(tx, number, "reopen", note="复议", versions="*")
+    reopen(desk, number)
     with pytest.raises(InvalidInput, match="erasedValue"):
         desk.act(number, "approve")
     desk.act(number, "request_correction", missing=[{"field": "place"}])
