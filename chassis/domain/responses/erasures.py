@@ -50,7 +50,7 @@ class TargetView(TypedDict):
     is_kept: bool
     """so does an answer or a field that cannot be erased"""
     has_sealed_copy: bool
-    """a revoked result shows it, and loses its sealed files with it"""
+    """a notice or a revoked result shows it, and loses its sealed files with it"""
     awaited: list[str]
     """the departments of the bundle's other parts that have yet to erase the file"""
 

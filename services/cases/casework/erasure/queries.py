@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from chassis.domain.responses.erasures import Erasures, ErasureView, TargetView
+from chassis.domain.responses.notices import Notice
 from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
@@ -16,6 +17,7 @@ from services.cases.casework.erasure.commands import has_lapsed
 from services.cases.casework.erasure.files import FileTarget, list_files
 from services.cases.casework.erasure.protection import list_values, load_protection
 from services.cases.casework.erasure.store import Erasure
+from services.cases.casework.erasure.text_copies import Copy
 from services.cases.casework.erasure.texts import TextTarget, list_texts
 from services.cases.core import access_log
 from services.cases.core import store as cases
@@ -25,6 +27,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.attachments.domain import CLEAN
 from services.cases.documents.attachments.views import attachment_view
+from services.cases.documents.notices.queries import load_notices
 from services.cases.documents.results import store as results
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.case import Case
@@ -86,7 +89,8 @@ class _Remaining:
 def _describe_texts(tx: Transaction, case: Case) -> list[TargetView]:
     texts = list_texts(tx, case)
     remaining = _load_remaining(tx, case, texts)
-    return [_describe_text(tx, target, texts, remaining) for target in texts]
+    sealed = [notice for notice in load_notices(tx, case.number) if notice["sealed"]] if tx.has_seals else []
+    return [_describe_text(tx, target, texts, remaining, sealed) for target in texts]
 
 
 def _load_remaining(tx: Transaction, case: Case, targets: Sequence[TextTarget]) -> _Remaining:
@@ -99,18 +103,26 @@ def _load_remaining(tx: Transaction, case: Case, targets: Sequence[TextTarget]) 
             remaining.protected |= result_copies.list_kept_texts(content, protection)
         else:
             remaining.in_results |= result_copies.list_stated_texts(content)
-    erasable: set[tuple[str, ...]] = set()
-    for target in targets:
-        erasable.update((copy.place["field"], *copy.texts) for copy in target.copies if copy.place["kind"] == "answer")
-    for form in answer_copies.list_forms(tx, case):
-        remaining.protected.update(
-            value.text for value in list_values(form) if (value.path, value.text) not in erasable
-        )
+    remaining.protected |= _list_kept_answers(tx, case, targets)
     return remaining
 
 
+def _list_kept_answers(tx: Transaction, case: Case, targets: Sequence[TextTarget]) -> set[str]:
+    erasable = set()
+    for target in targets:
+        for copy in target.copies:
+            if copy.place["kind"] == "answer":
+                erasable.add((copy.place["field"], copy.texts[0]))
+    kept = set()
+    for form in answer_copies.list_forms(tx, case):
+        for value in list_values(form):
+            if (value.path, value.text) not in erasable:
+                kept.add(value.text)
+    return kept
+
+
 def _describe_text(
-    tx: Transaction, target: TextTarget, of_case: Sequence[TextTarget], remaining: _Remaining
+    tx: Transaction, target: TextTarget, of_case: Sequence[TextTarget], remaining: _Remaining, sealed: Sequence[Notice]
 ) -> TargetView:
     return TargetView(
         key=target.key,
@@ -122,9 +134,18 @@ def _describe_text(
         is_quoted=any(other.quotes(target) for other in of_case if other is not target),
         is_in_result=_is_within(target, remaining.in_results),
         is_kept=_is_within(target, remaining.protected),
-        has_sealed_copy=tx.has_seals and any(copy.place["kind"] == "result" for copy in target.copies),
+        has_sealed_copy=tx.has_seals and any(_is_sealed(copy, sealed) for copy in target.copies),
         awaited=[],
     )
+
+
+def _is_sealed(copy: Copy, sealed: Sequence[Notice]) -> bool:
+    kind = copy.place["kind"]
+    if kind == "entry":
+        return any(notice["sequence"] == copy.place["sequence"] for notice in sealed)
+    if kind in ("answer", "person"):
+        return any(notice["applicant"] in copy.texts or notice["named"] in copy.texts for notice in sealed)
+    return kind == "result"
 
 
 def _is_within(target: TextTarget, others: Collection[str]) -> bool:

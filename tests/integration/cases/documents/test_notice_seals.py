@@ -194,6 +194,8 @@ def test_an_erasure_deletes_the_sealed_file(desk):
     number = desk.begin_with("not_accept")
     desk.seal()
     sealed = desk.notice(number)["sealed"]
+    targets = desk.call("get_erasures", number, actor=desk.officer)["targets"]
+    assert [target["has_sealed_copy"] for target in targets if target["texts"] == [desk.note]] == [True]
     desk.do(erase_texts, number, 2)
     assert desk.note not in desk.read(number)
     desk.seal()
