@@ -62,6 +62,17 @@ def list_people(tx: Transaction, case: Case, protection: Protection, in_force: C
     """List the names and ID numbers of those who are named beside the form."""
     if protection.is_paid:
         return
+    seen = set(in_force)
+    for key, person in _load_people(tx, case).items():
+        for name, text in list_person_texts(person).items():
+            if text not in seen:
+                seen.add(text)
+                erase = partial(_erase_person, tx, case, text)
+                yield Copy(f"{key}.{name}", case.submitted_at, _make_place(case, "person"), (text,), erase)
+
+
+def _load_people(tx: Transaction, case: Case) -> dict[str, ConcernedPerson | None]:
+    """Return everybody who was ever named, by a key that later corrections do not change."""
     people: list[ConcernedPerson | None] = []
     for correction in _load_corrections(tx, case).values():
         if correction.for_whom_before is not None:
@@ -70,13 +81,7 @@ def list_people(tx: Transaction, case: Case, protection: Protection, in_force: C
     by_key = {str(index): person for index, person in enumerate([*people, stored.person])}
     # each approval of a reopened case may name somebody else
     by_key[f"officer-{time_view(case.reopened_at) or 0}"] = stored.officers_person
-    seen = set(in_force)
-    for key, person in by_key.items():
-        for name, text in list_person_texts(person).items():
-            if text not in seen:
-                seen.add(text)
-                erase = partial(_erase_person, tx, case, text)
-                yield Copy(f"{key}.{name}", case.submitted_at, _make_place(case, "person"), (text,), erase)
+    return by_key
 
 
 def _read_person(for_whom: Mapping[str, Any] | None) -> ConcernedPerson | None:

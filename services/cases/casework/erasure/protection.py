@@ -131,15 +131,21 @@ class Protection:
 def load_protection(tx: Transaction, case: Case, issued: Sequence[tuple[Result, Content]]) -> Protection:
     versions = list_versions(tx, case)
     approvals = [(result, content) for result, content in issued if result.decision == "approved"]
-    # imported cases and those of the first releases were approved without a result
-    has_approval = bool(approvals) or case.decision == "approved"
-    if not (has_approval or any(entry.event == CaseApproved.type for entry in cases.load_history(tx, case.number))):
+    if not approvals and not _was_approved(tx, case):
         return Protection(versions, is_paid=False, names_payee=False, has_holder=False)
     names_payee = is_payment(tx.catalogue, versions[0]) or any(_states_payment(content) for _, content in approvals)
     is_paid = names_payee or may_have_paid(tx, versions[0])
-    is_in_force = case.decision == "approved" and not (approvals and approvals[-1][0].is_void)
+    is_last_void = bool(approvals) and approvals[-1][0].is_void
+    is_in_force = case.decision == "approved" and not is_last_void
     has_holder = is_paid or is_in_force or find_scope(tx.catalogue, case.item).is_indexed
     return Protection(versions, is_paid, names_payee, has_holder)
+
+
+def _was_approved(tx: Transaction, case: Case) -> bool:
+    """Imported cases and those of the first releases were approved without a result."""
+    if case.decision == "approved":
+        return True
+    return any(entry.event == CaseApproved.type for entry in cases.load_history(tx, case.number))
 
 
 def list_versions(tx: Transaction, case: Case) -> list[ServiceItem]:

@@ -34,17 +34,25 @@ def find_answer_refusal(tx: Transaction, case: Case, content: Content) -> Answer
         return None
     if actor.subject != case.applicant:
         return _find_clerks_refusal(tx, case)
+    if roles.is_clerk_at_counter(actor):
+        return _find_visits_refusal(tx, case, content)
+    if may_concern_another(content):
+        return "counter"
     refusal = find_record_refusal(actor)
-    if not roles.is_clerk_at_counter(actor):
-        if may_concern_another(content):
-            return "counter"
-        return None if refusal == "company" else refusal
+    return None if refusal == "company" else refusal
+
+
+def _find_visits_refusal(tx: Transaction, case: Case, content: Content) -> AnswerRefusal | None:
+    refusal = find_record_refusal(tx.actor)
     if refusal == "company":
         # A company has no card, so a counter needs that of its member.
-        refusal = None if "id-number" in actor.checks else "card"
-    if refusal is None and _are_lookups_off(tx, case) and not _needs_counter(tx, case, content):
+        if "id-number" not in tx.actor.checks:
+            return "card"
+    elif refusal:
+        return refusal
+    if _are_lookups_off(tx, case) and not _needs_counter(tx, case, content):
         return "counter-off"
-    return refusal
+    return None
 
 
 def is_clerks_lookup(actor: Actor, case: Case, content: Content) -> bool:
