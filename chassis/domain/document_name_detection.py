@@ -25,10 +25,16 @@ _SERVICE_OF_TWO_PARTIES: Final = re.compile(
     "买卖|[房车]交易|房合同|[抵质]押|出质|赠[与予]|互换|[房屋产地权][交置]换|(?<!公共|融资|汽车)租赁(?!住房|补贴)|房屋出租|转租"
     "|转让|(?:转移|预告|婚姻)登记|过户(?!籍)|[地权]流转|地役权|析产|分割|[结离复]婚|收养|夫妻|双方|(?:合同|协议)(?:公证|网签)"
 )
+_EXCLUDED: Final = re.compile(
+    r"(?<![解删废开切拆免扣消清])除[^除'()（）]*?(?:[以之]外|外(?=[的，,)）']))"
+    r"|不(?:含|包[括含])[^'()（）,，;；]*|[(（][^'()（）,，;；]*除外[)）]"
+)
+"""Matches those whom a name leaves out: 除未成年人以外 is about adults."""
 _MATERIAL_ABOUT_OTHERS: Final = re.compile(
     "继承人|遗属|供养亲属|[死逝]者|(?:^|^居民|持证人|权利人|参保人员?|职工|本人)死亡|火化"
 )
 _AGENT_ID: Final = re.compile(r"(?:经办|代办|代理|受托|[被受]委托|联系|办理)(?:人|者).{0,20}身份证")
+_PROOF_OF_IDENTITY: Final = re.compile("身份证明(?:文件|材料)?")
 _NUMBERING: Final = re.compile(r"^\W*(?:\d+|[一二三四五六七八九十]+)[.、)]")
 
 
@@ -60,7 +66,7 @@ def find_parties(source: Mapping[str, Any]) -> dict[str, Parties]:
     ]
     parties = {}
     for code, situation in situations.items():
-        names = to_simplified(str([source.get("name"), source.get("main_item"), situation]))
+        names = _EXCLUDED.sub("", to_simplified(str([source.get("name"), source.get("main_item"), situation])))
         if _SERVICE_OF_TWO_PARTIES.search(names):
             parties[code] = Parties.TWO_APPLICANTS
         elif _SERVICE_ABOUT_OTHERS.search(names) or any(is_asked_in(written, code) for written in of_others):
@@ -89,6 +95,7 @@ def material_name(written: object) -> str:
 def is_linkable(written: Mapping[str, Any]) -> bool:
     """Return whether a source leaves open what this document is, so that its name decides."""
     is_open = written.keys().isdisjoint(("proofs", "holder", "keys", "is_own_id", "own_in", "for_each"))
+    is_open = is_open and written.keys().isdisjoint(("is_representative_id", "is_split", "part_of"))
     return is_open and written.get("source", "applicant") == "applicant"
 
 
@@ -104,6 +111,12 @@ def is_own_id(name: str) -> bool:
     """
     words = re.sub(r"\W", "", _NUMBERING.sub("", unicodedata.normalize("NFKC", name)))
     return _OWN_ID.fullmatch(words) is not None
+
+
+def is_members_id(name: str) -> bool:
+    """Return whether a company that is asked for this material may hand in the card of the member who submits. A
+    身份证明 means that or its licence, and both are verified."""
+    return is_own_id(_PROOF_OF_IDENTITY.sub("身份证", name))
 
 
 def has_agent_id(name: str) -> bool:

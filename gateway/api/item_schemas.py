@@ -76,6 +76,14 @@ class ItemDocument(BaseModel):
     is_own_id: bool | None = Field(
         default=None, description="whether it is the applicant's own ID card, which an account of level 3 need not send"
     )
+    is_representative_id: bool | None = Field(
+        default=None,
+        description="whether it is the legal representative's ID card. It is waived if they file at level 3",
+    )
+    is_split: bool | None = Field(
+        default=None, description="whether its parts are asked for instead. A file under its code provides them all"
+    )
+    part_of: str | None = Field(default=None, description="the code of the compound material that it is a part of")
     holder: Literal["applicant", "agent", "representative", "spouse", "other"] | None = Field(
         default=None, description="whose document it is. A company need not send the applicant's `company-licence`"
     )

@@ -148,6 +148,12 @@ class ItemDocument(TypedDict):
     """whether applicants may say why they do not have it, and file without it"""
     is_own_id: NotRequired[bool | None]
     """whether it is the applicant's own ID card, which an account of level 3 need not send"""
+    is_representative_id: NotRequired[bool | None]
+    """whether it is the legal representative's ID card. It is waived if they file at level 3"""
+    is_split: NotRequired[bool | None]
+    """whether its parts are asked for instead. A file under its code provides them all"""
+    part_of: NotRequired[str | None]
+    """the code of the compound material that it is a part of"""
     holder: NotRequired[Literal["applicant", "agent", "representative", "spouse", "other"] | None]
     """whose document it is. A company need not send the applicant's `company-licence`"""
     own_in: NotRequired[list[str] | None]

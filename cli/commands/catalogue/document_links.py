@@ -22,7 +22,7 @@ from cli.common.tables import (
     wants_table,
 )
 from services.cases.catalogue.links import store
-from services.cases.catalogue.links.model import Links
+from services.cases.catalogue.links.model import Links, Part
 from services.cases.item_editing.linking import commands
 from services.cases.item_editing.linking.commands import Decision
 from services.cases.item_editing.linking.materials import load_materials
@@ -31,6 +31,7 @@ from services.cases.item_editing.linking.rows import Row, list_rows
 _COLUMNS = (
     Column("MATERIAL", lambda entry: entry["names"][0], wraps=True),
     Column("DOCUMENT TYPES", "types", wraps=True),
+    Column("PARTS", lambda entry: [part["name"] for part in entry["parts"]] or None, wraps=True, is_optional=True),
     Column("HOLDER", "holder", is_optional=True),
     Column("SURE", "is_sure"),
     Column("CONFIRMED", "is_confirmed"),
@@ -100,6 +101,11 @@ def _save(decisions: list[Decision]) -> None:
     publish_links()
 
 
+def _describe_part(part: Part, links: Links) -> dict[str, Any]:
+    types = [links.types[code].name["zh-Hans"] for code in part.types]
+    return {"name": part.name, "types": types, "holder": part.holder if types else None}
+
+
 def _group_by_name(rows: Iterable[Row], links: Links) -> list[dict[str, Any]]:
     entries: dict[str, dict[str, Any]] = {}
     for row in sorted(rows, key=lambda row: row.is_exception):
@@ -108,7 +114,9 @@ def _group_by_name(rows: Iterable[Row], links: Links) -> list[dict[str, Any]]:
             "names": row.names,
             "types": types,
             "holder": row.link.holder if types else None,
-            "is_sure": bool(types) and row.state in ("sure", "confirmed"),
+            "parts": [_describe_part(part, links) for part in row.link.parts],
+            "own_in": [situation["code"] for situation in row.situations if situation["is_own"] and situation["code"]],
+            "is_sure": bool(types or row.link.parts) and row.state in ("sure", "confirmed"),
             "is_confirmed": row.state == "confirmed",
             "materials": len(row.materials),
             "items": row.items,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
@@ -14,11 +15,20 @@ from chassis.formats.spreadsheets.table_reader import BrokenTable
 from cli.common.i18n import translate
 from cli.common.sheet_review import print_review, read_file
 from onehall.contracts.questions.form import Holder
-from services.cases.catalogue.links.model import Link, Links, Target, normalize
-from services.cases.item_editing.linking.commands import MAX_TYPES, Decision, find_or_make_type, is_type_name
+from services.cases.catalogue.links.model import Link, Links, Part, ServiceContext, Target, can_be_split, normalize
+from services.cases.item_editing.linking.commands import (
+    MAX_TYPES,
+    Decision,
+    are_valid_parts,
+    find_or_make_type,
+    is_type_name,
+)
 from services.cases.item_editing.linking.rows import Row
 
 _READ: Final = ("材料名称", "证照类型", "持证人", "确认", "仅限事项编码")
+_OPTIONAL: Final = ("组成部分", "属于本人的情形")
+"""Sheets of earlier releases lack these columns."""
+_ALWAYS: Final = "全部"
 _STATES: Final = {"sure": "把握较大", "unsure": "需要核对", "unknown": "未识别", "confirmed": "已确认"}
 _HOLDERS: Final[dict[Holder, str]] = {
     "applicant": "申请人",
@@ -40,15 +50,34 @@ def list_type_names(row: Row, links: Links) -> list[str]:
 
 
 def write_sheet(rows: Iterable[Row], links: Links) -> bytes:
-    table = [[*_READ, "状态", "材料数", "事项举例"]]
+    table = [[*_READ, "状态", "材料数", "事项举例", *_OPTIONAL, "该事项的情形"]]
     for row in rows:
         types = list_type_names(row, links)
         holder = _HOLDERS[row.link.holder] if types else ""
         # the bar at the end keeps Excel from rounding a code that has only digits
         items = "".join(f"{item}|" for item in row.items if row.is_exception)
         notes = [_STATES[row.state], str(len(row.materials)), row.materials[0].service_name]
-        table.append([row.names[0], "|".join(types), holder, "", items, *notes])
+        parts = "；".join(_write_part(part, links) for part in row.link.parts)
+        situations = {situation["code"]: situation["name"] or _ALWAYS for situation in row.situations}
+        own_in = "|".join(situations[code] for code in row.link.own_in if code in situations)
+        table.append(
+            [row.names[0], "|".join(types), holder, "", items, *notes, parts, own_in, "|".join(situations.values())]
+        )
     return csv_writer.write_file(table)
+
+
+def _write_part(part: Part, links: Links) -> str:
+    if not part.types:
+        return part.name
+    types = "|".join(links.types[code].name["zh-Hans"] for code in part.types)
+    return f"{part.name}={types}={_HOLDERS[part.holder]}"
+
+
+def _read_holder(cell: str) -> Holder:
+    for holder, label in _HOLDERS.items():
+        if cells.word(cell) in (holder, label):
+            return holder
+    raise WrongRow(translate("持证人 must be one of {holders}").format(holders=", ".join(_HOLDERS.values())))
 
 
 class SheetReader:
@@ -57,13 +86,16 @@ class SheetReader:
         self._links = links
         self._new_types = {*new_types, *(row.new_type for row in rows)}
         self._targets = {target for row in rows for target in (Target(row.name), *row.item_targets)}
+        self._services: dict[Target, ServiceContext] = {}
+        for row in rows:
+            self._services |= {Target(row.name, material.service.item): material.service for material in row.materials}
         self._lines: dict[Target, int] = {}
         self.errors: list[tuple[int, str]] = []
 
     def read(self, file: Path, *, skips_marked: bool) -> list[Decision]:
         decisions = []
         try:
-            for line, row in read_answered_rows(file, _READ, skips_marked=skips_marked):
+            for line, row in read_answered_rows(file, _READ, _OPTIONAL, skips_marked=skips_marked):
                 try:
                     decisions.append(self._read_decision(line, row))
                 except WrongRow as wrong:
@@ -82,15 +114,49 @@ class SheetReader:
         if answer != "是":
             raise WrongRow(translate("确认 must be 是, 不关联, 撤销 or empty"))
         names = split_cell(row["证照类型"])
+        own_in = self._read_situations(row.get("属于本人的情形", ""), targets)
+        written_parts = "" if names else row.get("组成部分", "")
+        if self._links.is_upgrading and (own_in or written_parts):
+            raise WrongRow(translate("组成部分 and 属于本人的情形 need `onehall upgrade finish` first"))
+        if written_parts:
+            return Decision(targets, Link(own_in=own_in, parts=self._read_parts(written_parts, targets[0].name)))
         if not 0 < len(names) <= MAX_TYPES or not all(map(is_type_name, names)):
             raise WrongRow(translate("证照类型 must name 1 to 10 types, separated by |"))
         for name in names:
             if find_or_make_type(self._links, name).code not in self._links.types and name not in self._new_types:
                 raise WrongRow(translate("there is no type {name}; correct it, or use --add-type").format(name=name))
-        for holder, label in _HOLDERS.items():
-            if cells.word(row["持证人"]) in (holder, label):
-                return Decision(targets, Link((), holder), names)
-        raise WrongRow(translate("持证人 must be one of {holders}").format(holders=", ".join(_HOLDERS.values())))
+        return Decision(targets, Link((), _read_holder(row["持证人"]), own_in), names)
+
+    def _read_parts(self, cell: str, material: str) -> tuple[Part, ...]:
+        parts = []
+        for written in filter(str.strip, re.split("[;；]", cell)):
+            name, _, link = written.replace("＝", "=").partition("=")
+            type_names, _, holder = link.partition("=")
+            types = [find_or_make_type(self._links, type_name) for type_name in split_cell(type_names)[:MAX_TYPES]]
+            for known in types:
+                if known.code not in self._links.types:
+                    raise WrongRow(translate("a part cannot add the type {name}").format(name=known.name["zh-Hans"]))
+            codes = tuple(known.code for known in types)
+            parts.append(Part(name.strip(), codes, _read_holder(holder)) if codes else Part(name.strip()))
+        if not can_be_split(material) or not are_valid_parts(parts):
+            raise WrongRow(
+                translate(
+                    "组成部分 must be 2 to 8 different NAME=TYPE=HOLDER, one that can be spared, and no form or photo"
+                )
+            )
+        return tuple(parts)
+
+    def _read_situations(self, cell: str, targets: Sequence[Target]) -> tuple[str, ...]:
+        codes = {}
+        for service in filter(None, map(self._services.get, targets)):
+            for code, _ in service.parties:
+                codes[cells.word(service.situation_names.get(code, _ALWAYS))] = code
+        names = [cells.word(name) for name in split_cell(cell)]
+        if any(name not in codes for name in names):
+            raise WrongRow(
+                translate("属于本人的情形 must name situations of the items in 仅限事项编码, separated by |")
+            )
+        return tuple(code for name, code in codes.items() if name in names)
 
     def _read_targets(self, line: int, row: Mapping[str, str]) -> list[Target]:
         name = normalize(row["材料名称"])

@@ -16,7 +16,7 @@ from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict, result_edits, withholding
 from gateway.pages.cases.held_licence import describe_restored
-from gateway.pages.documents.attachments import HANDED_IN, document_names
+from gateway.pages.documents.attachments import HANDED_IN, document_names, list_unused_wholes
 from gateway.pages.documents.evidence import fetched, list_disputed
 from gateway.pages.documents.missing_certificate_photo import WITH_PHOTO
 from gateway.pages.forms.repeating_groups import group_of
@@ -208,7 +208,8 @@ class PapersForm(ActionForm):
 
     def list_things(self, file: CaseFile, translate: Catalogue, posted: FormData) -> list[Choice]:
         names, ticked = document_names(file["item"], translate), _ticked(posted, self.name, "missing")
-        codes = file["choices"].get(self.name, [])
+        unused = list_unused_wholes(file["item"], file["documents"])
+        codes = [code for code in file["choices"].get(self.name, []) if code not in unused]
         return [Choice(f"{self.name}.missing", code, names.get(code, code), code in ticked) for code in codes]
 
 
@@ -448,7 +449,8 @@ def _ticked(posted: FormData, action: str, name: str) -> list[str]:
 def documents_of(file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
     """Return the code and name of each document that applicants can hand in for this case."""
     listed = (each for each in file["item"].get("documents", ()) if each["source"] == "applicant")
-    return [(each["code"], translate.pick(each["name"])) for each in listed]
+    unused = list_unused_wholes(file["item"], file["documents"])
+    return [(each["code"], translate.pick(each["name"])) for each in listed if each["code"] not in unused]
 
 
 def missing_of(file: CaseFile, translate: Catalogue) -> list[str]:
@@ -521,6 +523,7 @@ def _list_requestable(action: str, file: CaseFile, translate: Catalogue) -> list
         if found.get("is_from_list") or ("choices" in found and found["origin"] == "certificate")
     }
     settled = fetched(file) - chosen - list_disputed(file)
+    settled |= list_unused_wholes(file["item"], file["documents"])
     return [("missing", code, names.get(code, code)) for code in given if code not in settled]
 
 

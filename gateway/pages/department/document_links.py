@@ -9,6 +9,7 @@ from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
 from fastapi import Depends, HTTPException
+from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
@@ -18,10 +19,19 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable
 from onehall.contracts.questions.form import HOLDERS
-from onehall.contracts.responses.document_links import LINK_STATES, MAX_TYPE_NAME, LinkState
+from onehall.contracts.responses.document_links import (
+    LINK_STATES,
+    MAX_PART_NAME,
+    MAX_PARTS,
+    MAX_TYPE_NAME,
+    LinkPart,
+    LinkState,
+)
 
 HERE: Final = "/department/document-links"
 router = Router(prefix=HERE)
+_SITUATION: Final = "in-"
+"""The prefix of a situation's checkbox value, because the code of a whole service is empty."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,25 +94,54 @@ async def save_document_link(page: ThisPage, at: At, row: SearchText = "") -> Re
     new_type = text_in(posted, "new_type")
     item = text_in(posted, "item")
     holder = next((known for known in HOLDERS if known == text_in(posted, "holder")), None)
-    typed = {"types": types, "new_type": new_type, "holder": holder, "item": item}
+    own_in = [str(code).removeprefix(_SITUATION) for code in posted.getlist("own_in")]
+    parts = _read_parts(posted)
+    typed = {"types": types, "new_type": new_type, "holder": holder, "item": item, "parts": parts, "own_in": own_in}
+    has_no_situation = "asks_situations" in posted and not own_in
     try:
         if "no_link" in posted:
             await page.call(cases.save_document_link, row, [], "other", "", item)
+        elif "split" in posted:
+            if has_no_situation:
+                return await _show_row(page, at, row, typed, {"own_in": page.translate("links.choose-situation")})
+            if not parts:
+                return await _show_row(page, at, row, typed, {"parts": _describe_parts_rule(page)})
+            await page.call(cases.save_document_link, row, [], "other", "", item, own_in, parts)
         elif not types and not new_type:
             return await _show_row(page, at, row, typed, {"types": page.translate("links.choose-type")})
         elif holder is None:
             return await _show_row(page, at, row, typed, {"holder": page.translate("links.choose-holder")})
+        elif has_no_situation and holder == "applicant":
+            return await _show_row(page, at, row, typed, {"own_in": page.translate("links.choose-situation")})
         else:
-            await page.call(cases.save_document_link, row, types, holder, new_type, item)
+            await page.call(cases.save_document_link, row, types, holder, new_type, item, own_in)
     except InvalidInput as invalid:
-        if invalid.faults[0]["pointer"] != "/new_type":
+        faults = {
+            "/new_type": {"new_type": page.translate("links.bad-name", limit=MAX_TYPE_NAME)},
+            "/parts": {"parts": _describe_parts_rule(page)},
+            "/upgrade": {"parts" if "split" in posted else "own_in": page.translate("links.upgrading")},
+        }
+        if invalid.faults[0]["pointer"] not in faults:
             raise HTTPException(400) from invalid
-        return await _show_row(
-            page, at, row, typed, {"new_type": page.translate("links.bad-name", limit=MAX_TYPE_NAME)}
-        )
+        return await _show_row(page, at, row, typed, faults[invalid.faults[0]["pointer"]])
     except NotFound:
         return await _show_list(page, at, 409, page.translate("links.changed"))
     return await publish(page, at, _show_list)
+
+
+def _read_parts(posted: FormData) -> list[LinkPart]:
+    parts = []
+    for number in range(MAX_PARTS):
+        name = text_in(posted, f"part-{number}-name")
+        code = text_in(posted, f"part-{number}-type")
+        holder = next((known for known in HOLDERS if known == text_in(posted, f"part-{number}-holder")), HOLDERS[-1])
+        if name or code:
+            parts.append(LinkPart(name=name, types=[code] if code else [], holder=holder))
+    return parts
+
+
+def _describe_parts_rule(page: Page) -> str:
+    return page.translate("links.bad-parts", most=MAX_PARTS, limit=MAX_PART_NAME)
 
 
 async def publish(
@@ -139,6 +178,8 @@ async def _show_row(page: Page, at: Position, row: str, typed: dict[str, Any], f
         found = await page.call(cases.get_document_link, row)
     except NotFound:
         return await _show_list(page, at, 409, page.translate("links.changed"))
+    situations = found["row"]["situations"]
+    own_in = typed.get("own_in", [situation["code"] for situation in situations if situation["is_own"]])
     shown: dict[str, Any] = {**found["row"], "item": ""}
     if not shown["types"] and not shown["new_type"]:
         shown["holder"] = None
@@ -148,6 +189,11 @@ async def _show_row(page: Page, at: Position, row: str, typed: dict[str, Any], f
         row=shown | typed,
         at=at,
         faults=faults,
+        situations=[
+            (_SITUATION + entry["code"], entry["name"] or page.translate("links.own-always")) for entry in situations
+        ],
+        own_in=[_SITUATION + code for code in own_in],
+        max_parts=MAX_PARTS,
         types=[(code, page.translate.pick(name)) for code, name in found["types"].items()],
         holders=[(holder, page.translate.word("document-holder", holder)) for holder in HOLDERS],
         services=[(service["code"], service["name"]) for service in found["row"]["services"]],

@@ -83,6 +83,7 @@ def described(
     printed = printed_in(item)
     unneeded = {*found.get("fetched", ()), *(code for code in found.get("waived", ()) if code not in errors)}
     unneeded |= online_forms.list_without_upload(found)
+    unneeded |= list_unused_wholes(item, found) | _list_covered_parts(item, found)
     to_sign = {form["document"] for form in found.get("forms", ())} - unneeded
     shown = []
     for document in item.get("documents", ()):
@@ -128,6 +129,28 @@ def described(
             }
         )
     return shown
+
+
+def list_unused_wholes(item: Mapping[str, Any], found: DocumentsView) -> set[str]:
+    """Return the compound materials with nothing under their own codes. Pages name only their parts."""
+    wholes = {entry["code"] for entry in conditional_documents.all_documents(item) if entry.get("is_split")}
+    return wholes - _list_provided_by_hand(found) if wholes else wholes
+
+
+def _list_covered_parts(item: Mapping[str, Any], found: DocumentsView) -> set[str]:
+    """Return the parts that a client has provided under the code of their compound material."""
+    parts = [document for document in item.get("documents", ()) if "part_of" in document]
+    provided = _list_provided_by_hand(found) if parts else set()
+    return {part["code"] for part in parts if part["part_of"] in provided}.difference(found["missing"])
+
+
+def _list_provided_by_hand(found: DocumentsView) -> set[str]:
+    provided = {*found["seen"], *found.get("absent", ())}
+    provided.update(entry["document"] for entry in found["declared"] if not entry["is_demanded"])
+    for entry in found["asked"]:
+        if any(file["status"] in HANDED_IN for file in entry["files"]):
+            provided.add(entry["code"])
+    return provided
 
 
 def _accepted_files_text(document: DocumentView, translate: Catalogue) -> str:

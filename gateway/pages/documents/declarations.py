@@ -40,7 +40,8 @@ def declarable(
     names, words = document_names(item, translate), translate.pick(item["declaration"])
     every = [each["code"] for each in item["documents"] if each.get("may_be_declared")]
     codes = every if found is None else found["declarable"]
-    return [Offer(code, names[code], words, code in ticked) for code in codes]
+    wholes = {document["code"] for document in item["documents"] if document.get("is_split")}
+    return [Offer(code, names[code], words, code in ticked) for code in codes if code not in wholes]
 
 
 def declared_in(posted: FormData) -> list[str]:

@@ -128,6 +128,7 @@ class DraftContext:
     @property
     def has_documents_on_last_page(self) -> bool:
         documents = [each for each in self.item.get("documents", ()) if each["source"] == "applicant"]
+        documents = [document for document in documents if not document.get("is_split")]
         return self.page.channel.is_own_device and len(documents) <= MAX_DOCUMENTS_ON_LAST_PAGE
 
     @cached_property

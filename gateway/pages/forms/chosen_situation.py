@@ -67,10 +67,10 @@ class ChosenSituation:
         `depends_on` has the open questions that decide about a document, each with its unit. `row` names its rows.
         """
         if not self.form.documents:
-            return list(item.get("documents", ()))
+            return [document for document in item.get("documents", ()) if not document.get("is_split")]
         listed = []
         for each in self.form.documents:
-            if (left := each.asked_if.decide(self.answers, decided)) is not None:
+            if not each.is_split and (left := each.asked_if.decide(self.answers, decided)) is not None:
                 group = self.form.questions.get(each.for_each or "")
                 known = {**self.form.questions, **(group.columns if group else {})}
                 undecided = [known[name] for name in dict.fromkeys(left.names) if name in known]

@@ -183,6 +183,20 @@ class Document:
         return bool(self.described.get("is_own_id"))
 
     @property
+    def is_representative_id(self) -> bool:
+        """Whether it is the ID card of the applying company's legal representative."""
+        return bool(self.described.get("is_representative_id"))
+
+    @property
+    def is_split(self) -> bool:
+        """Whether it is a compound material whose parts are asked for instead. What provides it provides them all."""
+        return bool(self.described.get("is_split"))
+
+    @property
+    def part_of(self) -> str | None:
+        return self.described.get("part_of")
+
+    @property
     def own_in(self) -> tuple[str, ...]:
         """The situations in which it is the applicant's, if it is somebody else's in the others."""
         return tuple(self.described.get("own_in", ()))
@@ -191,7 +205,8 @@ class Document:
         """Return the document with the holder that it has in this situation. An unknown one waives nothing."""
         if not self.own_in or situation in self.own_in:
             return self
-        plain = {key: value for key, value in self.described.items() if key not in ("is_own_id", "own_in")}
+        waivers = ("is_own_id", "is_representative_id", "own_in")
+        plain = {key: value for key, value in self.described.items() if key not in waivers}
         return Document.of(plain | {"holder": "other"})
 
     @property

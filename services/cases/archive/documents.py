@@ -68,7 +68,13 @@ def collect_documents(
     _add_files(tx, case, inventory, attached, asked)
     uploaded = (file["belongs_to"] for file in inventory.files if file["origin"] != "step")
     records = {ways.UPLOADED: always(uploaded), ways.FETCHED: always(used), ways.DECLARED: always(declared)}
-    facts = Facts(is_identified=case.is_identified, seen=seen, absent=absent, records=records)
+    facts = Facts(
+        is_identified=case.is_identified,
+        is_by_representative=case.is_by_representative,
+        seen=seen,
+        absent=absent,
+        records=records,
+    )
     description = {"documents": list(asked.values())}
     checklist = loaders.complete(tx, CASES, loaders.Application(case.number, case.applicant, description, {}, facts))
     documents: list[Document] = [

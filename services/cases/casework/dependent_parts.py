@@ -21,6 +21,7 @@ from services.cases.core.store import Filing, load_many_to_show
 from services.cases.core.transaction import Transaction
 from services.cases.documents.declarations import joint as joint_declarations
 from services.cases.documents.for_whom.question import narrow_to_part
+from services.cases.documents.prefilling.card_waivers import CardWaivers
 from services.cases.rules.workflow.case import Case
 
 
@@ -48,6 +49,7 @@ def begin_parts(tx: Transaction, number: str | None) -> bool:
             language=language,
             agents=" ".join(sorted(agents)) or None,
             stated_code=stated_code,
+            waivers=CardWaivers.of_parts(all_parts),
         )
         joint_declarations.copy_to_part(tx, case, platform)
     return bool(parts)
@@ -68,6 +70,7 @@ def begin_part(
     *,
     by: Actor,
     for_whom: ForWhom,
+    waivers: CardWaivers,
     filed_hall: str | None = None,
     unused_consents: Mapping[str, str] | None = None,
     language: str | None = None,
@@ -98,6 +101,8 @@ def begin_part(
         language=language,
         agents=agents,
         stated_code=stated_code,
+        is_identified=waivers.is_identified,
+        is_by_representative=waivers.is_by_representative,
     )
     filed = file_case(tx, filing)
     assert filed is not None  # noqa: S101 - without a key nothing is filed twice

@@ -40,9 +40,16 @@ class NewKeys:
 
 NEW_KEYS: Final[dict[str, NewKeys]] = {
     "1.0.0": NewKeys(
-        of_item=("result.once_per", "result.benefit", "documents.record"),
+        of_item=(
+            "result.once_per",
+            "result.benefit",
+            "documents.record",
+            "documents.part_of",
+            "documents.is_split",
+            "documents.is_representative_id",
+        ),
         of_question=("x-replaced-by",),
-        type_prefixes=("cn-record-",),
+        type_prefixes=("cn-record-", *(code for code, known in shipped_types().items() if known.is_new)),
     )
 }
 """The keys that the previous release cannot handle, by the release that has brought them."""

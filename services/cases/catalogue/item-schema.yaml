@@ -215,6 +215,11 @@ properties:
         layout: {type: string, pattern: "^[0-9a-f]{64}$"}
         # it is the applicant's own ID card, which is not asked of an account of level 3
         is_own_id: {type: boolean}
+        # it is the ID card of the company's legal representative, who is not asked for it when they file at level 3
+        is_representative_id: {type: boolean}
+        # a compound material, which pages do not offer. What is handed in under its code provides all its parts
+        is_split: {type: boolean}
+        part_of: {$ref: "#/$defs/code"}
         # applicants may say why they do not have it, and file. An import sets it where it has guessed the necessity
         may_be_absent: {type: boolean}
         # whose it is. A company that files for itself is not asked for the applicant's business licence

@@ -10,6 +10,7 @@
 #   held_by    person, company or either; `child` if a parent usually hands it in
 #   spellings  what guides call it besides its name
 #   short_name its name in links, where that differs
+#   new        the previous release does not know it, so it is offered once an upgrade is finished
 #   several    one holder may have many. Only a library that gives lists is asked for it, and the person picks
 #   renew_before  for an administrative licence: how long before its end the law wants the application to renew it, in
 #              `calendar` days, `working` days or `months`. Name the regulation, and leave it out if it is unknown
@@ -218,7 +219,7 @@ cn-diploma:
   held_by: person
   usually_printed: false
   several: true
-  spellings: [毕业证书]
+  spellings: [毕业证书, 学历证明]
 cn-degree-certificate:
   name: {zh-Hans: 学位证书, zh-Hant: 學位證書, en: Degree certificate}
   issuer: {zh-Hans: 学校, zh-Hant: 學校, en: The school or university}
@@ -294,7 +295,7 @@ cn-property-certificate:
   held_by: either
   usually_printed: false
   several: true
-  spellings: [房产证, 房屋所有权证, 房屋产权证, 房地产权证, 不动产权属证书]
+  spellings: [房产证, 房屋所有权证, 房屋产权证, 房地产权证, 不动产权属证书, 房屋产权证明, 房产证明]
 cn-sea-use-certificate:
   name: {zh-Hans: 海域使用权证书, zh-Hant: 海域使用權證書, en: Certificate of the right to use a sea area}
   issuer: {zh-Hans: 自然资源部门, zh-Hant: 自然資源部門, en: The natural resources office}
@@ -388,6 +389,104 @@ cn-construction-permit:
   issuer: {zh-Hans: 住房和城乡建设部门, zh-Hant: 住房和城鄉建設部門, en: The housing and construction office}
   held_by: either
   several: true
+cn-work-safety-licence:
+  name: {zh-Hans: 安全生产许可证, zh-Hant: 安全生產許可證, en: Work safety licence}
+  issuer: {zh-Hans: 应急管理或行业主管部门, zh-Hant: 應急管理或行業主管部門, en: The emergency management office or the industry's regulator}
+  held_by: company
+  new: true
+  states: [company_address, representative]
+  several: true
+cn-safety-manager-certificate:
+  name: {zh-Hans: 安全生产考核合格证, zh-Hant: 安全生產考核合格證, en: Work safety certificate of a manager}
+  issuer: {zh-Hans: 应急管理部门, zh-Hant: 應急管理部門, en: The emergency management office}
+  held_by: person
+  new: true
+  usually_printed: false
+  several: true
+  spellings: [安全资格证书, 安全合格证, 安全生产考核合格证书]
+cn-special-operations-certificate:
+  name: {zh-Hans: 特种作业操作证, zh-Hant: 特種作業操作證, en: Certificate for special operations}
+  issuer: {zh-Hans: 应急管理部门, zh-Hant: 應急管理部門, en: The emergency management office}
+  held_by: person
+  new: true
+  usually_printed: false
+  several: true
+  spellings: [特种作业人员操作资格证书, 特种作业操作资格证书]
+cn-newspaper-licence:
+  name: {zh-Hans: 报纸出版许可证, zh-Hant: 報紙出版許可證, en: Newspaper publishing licence}
+  issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
+  held_by: company
+  new: true
+  states: [company_address, representative]
+  several: true
+cn-periodical-licence:
+  name: {zh-Hans: 期刊出版许可证, zh-Hant: 期刊出版許可證, en: Periodical publishing licence}
+  issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
+  held_by: company
+  new: true
+  states: [company_address, representative]
+  several: true
+cn-book-publishing-licence:
+  name: {zh-Hans: 图书出版许可证, zh-Hant: 圖書出版許可證, en: Book publishing licence}
+  issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
+  held_by: company
+  new: true
+  states: [company_address, representative]
+cn-publication-trade-licence:
+  name: {zh-Hans: 出版物经营许可证, zh-Hant: 出版物經營許可證, en: Licence to trade in publications}
+  issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
+  held_by: either
+  new: true
+  states: [company_address]
+  several: true
+cn-printing-licence:
+  name: {zh-Hans: 印刷经营许可证, zh-Hant: 印刷經營許可證, en: Printing business licence}
+  issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
+  held_by: either
+  new: true
+  states: [company_address]
+  several: true
+cn-cosmetics-production-licence:
+  name: {zh-Hans: 化妆品生产许可证, zh-Hant: 化妝品生產許可證, en: Cosmetics production licence}
+  issuer: {zh-Hans: 药品监督管理部门, zh-Hant: 藥品監督管理部門, en: The drug administration}
+  held_by: company
+  new: true
+  states: [company_address, representative]
+cn-device-production-licence:
+  name: {zh-Hans: 医疗器械生产许可证, zh-Hant: 醫療器械生產許可證, en: Medical device production licence}
+  issuer: {zh-Hans: 药品监督管理部门, zh-Hant: 藥品監督管理部門, en: The drug administration}
+  held_by: company
+  new: true
+  states: [company_address, representative]
+cn-radiation-safety-licence:
+  name: {zh-Hans: 辐射安全许可证, zh-Hant: 輻射安全許可證, en: Radiation safety licence}
+  issuer: {zh-Hans: 生态环境部门, zh-Hant: 生態環境部門, en: The environment office}
+  held_by: company
+  new: true
+  states: [company_address, representative]
+cn-road-transport-certificate:
+  name: {zh-Hans: 道路运输证, zh-Hant: 道路運輸證, en: Road transport certificate of a vehicle}
+  issuer: {zh-Hans: 交通运输部门, zh-Hant: 交通運輸部門, en: The transport office}
+  held_by: either
+  new: true
+  several: true
+  spellings: [车辆营运证]
+cn-transport-qualification:
+  name: {zh-Hans: 道路运输从业资格证, zh-Hant: 道路運輸從業資格證, en: Qualification for road transport}
+  issuer: {zh-Hans: 交通运输部门, zh-Hant: 交通運輸部門, en: The transport office}
+  held_by: person
+  new: true
+  usually_printed: false
+  several: true
+  spellings: [道路运输从业人员从业资格证]
+cn-construction-qualification:
+  name: {zh-Hans: 工程建设企业资质证书, zh-Hant: 工程建設企業資質證書, en: Qualification certificate of a construction firm}
+  issuer: {zh-Hans: 住房和城乡建设部门, zh-Hant: 住房和城鄉建設部門, en: The housing and construction office}
+  held_by: company
+  new: true
+  states: [company_address, representative]
+  several: true
+  spellings: [建筑业企业资质证书, 工程设计资质证书, 工程勘察资质证书, 工程监理资质证书]
 cn-record-provident-fund:
   name: {zh-Hans: 住房公积金缴存记录, zh-Hant: 住房公積金繳存記錄, en: Housing fund record}
   issuer: {zh-Hans: 住房公积金管理中心, zh-Hant: 住房公積金管理中心, en: The housing fund centre}
@@ -398,7 +497,7 @@ cn-record-social-insurance:
   name: {zh-Hans: 社保参保缴费记录, zh-Hant: 社保參保繳費記錄, en: Social insurance record}
   issuer: {zh-Hans: 社会保险经办机构, zh-Hant: 社會保險經辦機構, en: The social insurance office}
   held_by: person
-  spellings: [社会保险参保证明, 社会保险缴费证明, 社会保险缴费记录, 社会保险缴纳证明, 社保参保证明, 社保缴费证明, 社保缴费记录, 社保缴纳证明, 社保证明]
+  spellings: [社会保险参保证明, 社会保险参保缴费证明, 社会保险缴费证明, 社会保险缴费记录, 社会保险缴纳证明, 社保参保证明, 社保缴费证明, 社保缴费记录, 社保缴纳证明, 社保证明]
   record: {type: social-insurance, fields: [status, employer, insured_since], months: 24}
 cn-record-medical-insurance:
   name: {zh-Hans: 医保参保记录, zh-Hant: 醫保參保記錄, en: Medical insurance record}

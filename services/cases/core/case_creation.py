@@ -77,5 +77,6 @@ def _filed(filing: Filing, tx: Transaction) -> Case:
         partner=filing.partner,
         agents=filing.agents or filing.by.guardian_at_counter,
         is_identified=filing.is_identified,
+        is_by_representative=filing.is_by_representative,
         language=filing.language or (tx.account or {}).get("language"),
     )

@@ -258,7 +258,7 @@ _FIRST_ATTEMPT_KEY = text(
 _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history WHERE number = :number AND sequence = 1")
 _IMMUTABLE = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
-    *("joint_item", "language", "partner", "agents", "is_identified"),
+    *("joint_item", "language", "partner", "agents", "is_identified", "is_by_representative"),
     *("stated_code", "stated_company", "is_for_township", "is_automatic", "referral_reasons"),
 )
 """The columns that no action writes after the filing. All others may change."""
@@ -321,6 +321,7 @@ class Filing:
     stated_code: str | None = None
     """The credit code that the bundle states, for a part whose own form has none."""
     is_identified: bool = False
+    is_by_representative: bool = False
     wants_officer: bool = False
     confirmations: Sequence[str] | None = None
     partner: str | None = None
@@ -584,6 +585,10 @@ def lock_case(session: Session, number: str) -> Case | None:
 
 def clear_identified(session: Session, number: str) -> None:
     session.execute(update(cases).where(cases.c.number == number).values(is_identified=False))
+
+
+def clear_by_representative(session: Session, number: str) -> None:
+    session.execute(update(cases).where(cases.c.number == number).values(is_by_representative=False))
 
 
 def mark_automatic(session: Session, number: str) -> None:

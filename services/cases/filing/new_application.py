@@ -84,6 +84,7 @@ class NewApplication:
         ticked = self.filing.confirmations
         facts = Facts(
             is_identified=self.filing.is_identified,
+            is_by_representative=self.filing.is_by_representative,
             seen=always(self.filing.seen),
             evidence=dict.fromkeys(consents, ASKED),
             absent=dict.fromkeys(taken_over.absent, ""),

@@ -22,7 +22,7 @@ from services.cases.documents.evidence.unusable_consents import find_unused
 from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.for_whom.question import add_implied
 from services.cases.documents.prefilling import commands as prefilling
-from services.cases.documents.prefilling.id_card_waiver import is_identified
+from services.cases.documents.prefilling.card_waivers import find_waivers
 from services.cases.documents.results import payee
 from services.cases.documents.results.licences.choices import require_choice
 from services.cases.filing.application_checks import prepare_filing
@@ -61,8 +61,9 @@ def submit_case(
         requested_evidence = draft_evidence.list_requested(tx, draft, filing.applicant, item)
         unused = find_unused(tx, filing.applicant, item, form, filing.consents, requested_evidence)
         filing = replace(filing, unused_consents=unused)
-    if filing.partner is None and is_identified(tx, Subject(item, form, filing.for_whom)):
-        filing = replace(filing, is_identified=True)
+    if filing.partner is None:
+        waivers = find_waivers(tx, Subject(item, form, filing.for_whom))
+        filing = replace(filing, is_identified=waivers.is_identified, is_by_representative=waivers.is_by_representative)
     filed = file_case(tx, filing, draft)
     if filed is None:
         before = require_repeat(filing, store.load_filed(tx, filing.applicant, filing.idempotency_key))

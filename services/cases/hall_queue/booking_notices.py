@@ -66,7 +66,7 @@ def _list_for_mail(tx: Transaction, case: Case, own: Checklist) -> list[BookedDo
     usual = load_for_item(tx, tx.item(case.item, case.item_version).description, case.applicant, ())
     own_lines = {line.code: line for line in own.lines}
     documents = []
-    for line in usual.lines:
+    for line in usual.named_lines:
         is_everybodys = line.is_required and not line.document.asked_if
         shown = own_lines.get(line.code, line) if is_everybodys else line
         documents.append(BookedDocument(name=line.document.name, status=shown.bring.value))

@@ -98,7 +98,7 @@ def list_usual_documents(tx: Transaction, ticket: Ticket, spared: Mapping[str, s
 
 
 def list_documents(checklist: Checklist) -> list[BookedDocument]:
-    return [{"name": line.document.name, "status": line.bring.value} for line in checklist.lines]
+    return [{"name": line.document.name, "status": line.bring.value} for line in checklist.named_lines]
 
 
 def require_booking(tx: Transaction, booking: str) -> Ticket:

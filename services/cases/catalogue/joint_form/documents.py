@@ -59,6 +59,9 @@ def _is_same(one: Document, other: Document) -> bool:
         return False
     if one.get("holder", "applicant") != other.get("holder", "applicant") or "own_in" in one or "own_in" in other:
         return False
+    if one.get("part_of") != other.get("part_of"):
+        # a file under the code of the compound material would provide it for one of the two only
+        return False
     # the kind alone is not enough: a mother's and a father's ID card are of one kind
     is_alike = one["name"]["zh-Hans"] == other["name"]["zh-Hans"] or (one.get("is_own_id") and other.get("is_own_id"))
     return bool(one["code"] == other["code"] or (is_alike and not one.get("is_form") and not keeps_code(other)))

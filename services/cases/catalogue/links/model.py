@@ -3,6 +3,7 @@
 A link does not fix the search keys of a register: few forms ask for them, they would change the document codes of a
 joint case, and each new register would need a new version of the item. A document that is the applicant's own only in
 some situations (`own_in`) stays one document, because existing clients and drafts would not know a second code.
+A compound material does become several documents, and keeps its own code for those clients.
 """
 
 from __future__ import annotations
@@ -13,8 +14,16 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 from typing import Any, Final, NamedTuple
 
-from chassis.domain.document_name_detection import Parties, find_parties, is_asked_in, names_applicant
+from chassis.domain.document_name_detection import (
+    Parties,
+    find_parties,
+    is_asked_in,
+    is_form,
+    material_name,
+    names_applicant,
+)
 from chassis.formats.spreadsheets.cells import word
+from chassis.util.chinese_scripts import to_simplified
 from onehall.contracts.questions.form import BUSINESS_LICENCE, ID_CARD, Holder
 from services.cases.catalogue.additions.model import Additions
 from services.cases.catalogue.document_kinds import DocumentType, shipped_types
@@ -27,14 +36,48 @@ Effects = tuple[tuple[str, Effect], ...]
 ALL_ITEMS: Final = ""
 WHOLE_SERVICE: Final = ""
 _OF_ORGANISATIONS: Final = re.compile("营业执照|法人证书|法定代表人")
+_OF_ANOTHER_REPRESENTATIVE: Final = re.compile("变更|更换|换届|任职|设立|成立|开办|筹[设建]|合并|分立|改制|重组|名称")
+"""In such a service, 法定代表人 may be a new one, or that of a body which does not exist yet."""
+_PHOTO: Final = re.compile("照片|相片|[寸冠彩件]照")
 
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """Any one of the `types` suffices. Without any, this is the answer "no link"."""
+    """Any one of the `types` suffices, and all `parts` are needed. Without either, this is the answer "no link"."""
 
     types: tuple[str, ...] = ()
     holder: Holder = "other"
+    own_in: tuple[str, ...] = ()
+    """The situations, or the `WHOLE_SERVICE`, in which somebody has said that it is the filer's. Without any, the
+    service's wording decides."""
+    parts: tuple[Part, ...] = ()
+
+    @property
+    def is_representative_id(self) -> bool:
+        return self.holder == "representative" and ID_CARD in self.types
+
+    @property
+    def may_be_filers(self) -> bool:
+        """Whether the holder, or that of a part, may be who files."""
+        is_applicants = self.holder == "applicant" and bool(self.types)
+        return is_applicants or self.is_representative_id or any(part.link.may_be_filers for part in self.parts)
+
+    @property
+    def spares_upload(self) -> bool:
+        return self.may_be_filers or (self.holder == "agent" and bool(self.types))
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    """One of the documents of a compound material. Without `types`, it stays an upload."""
+
+    name: str
+    types: tuple[str, ...] = ()
+    holder: Holder = "other"
+
+    @property
+    def link(self) -> Link:
+        return Link(self.types, self.holder)
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,16 +117,28 @@ class ServiceContext:
     """Pairs of a situation's code and its parties, or one pair for the `WHOLE_SERVICE`."""
     is_for_persons: bool
     is_for_organisations: bool
+    situation_names: Mapping[str, str] = field(default_factory=dict, compare=False)
+    may_change_representative: frozenset[str] = frozenset()
+    """The situations in which the legal representative may be another than today's."""
+    is_form: bool = False
+    """Whether the source says that the document to which this is narrowed is a form."""
 
     @classmethod
     def of(cls, source: Mapping[str, Any]) -> ServiceContext:
         audience = source.get("audience", "individual")
         mentions_company = audience == "any" and _OF_ORGANISATIONS.search(str(source.get("documents"))) is not None
+        names = {entry["code"]: material_name(entry) for entry in source.get("situations", ())}
+        changing = set()
+        for code, situation in (names or {WHOLE_SERVICE: ""}).items():
+            if _OF_ANOTHER_REPRESENTATIVE.search(to_simplified(material_name(dict(source)) + situation)):
+                changing.add(code)
         return cls(
             item=source["code"],
             parties=tuple(find_parties(source).items()),
             is_for_persons=audience == "individual",
             is_for_organisations=audience == "organisation" or mentions_company,
+            situation_names=names,
+            may_change_representative=frozenset(changing),
         )
 
     @property
@@ -94,11 +149,14 @@ class ServiceContext:
     def narrow_to(self, written: object) -> ServiceContext:
         """Return the context of one document, which has only the situations that ask for it."""
         asking = tuple((code, parties) for code, parties in self.parties if is_asked_in(written, code))
-        return replace(self, parties=asking or self.parties)
+        is_marked = isinstance(written, Mapping) and bool(written.get("is_form") or written.get("filled_online"))
+        return replace(self, parties=asking or self.parties, is_form=is_marked)
 
     def needs_own_link(self, name: str, link: Link) -> bool:
         """Return whether a name that means the applicant's document elsewhere may mean another's here: a dead person's
         ID card, an employer's licence, an employee's diploma, the other party's deed."""
+        if link.parts:
+            return any(self.needs_own_link(part.name, part.link) for part in link.parts)
         if not link.types or link.holder != "applicant":
             return False
         if not self._list_sure_situations(name, link):
@@ -113,13 +171,39 @@ class ServiceContext:
     def list_own_situations(self, name: str, link: Link) -> list[str]:
         """Return the situations in which a link to the applicant's document means that of whoever files.
 
-        If the name is sure in none, only the item's own link applies, and somebody has read the service. But no link
-        lets the identity of one party stand for both.
+        If the name is sure in none, only the item's own link applies, and somebody has read the service. But only an
+        answer that names the situations lets one card suffice where the wording suggests two applicants, or takes the
+        representative who files for the one who is meant.
         """
-        if sure := self._list_sure_situations(name, link):
+        if link.own_in:
+            return [code for code, _ in self.parties if code in link.own_in]
+        sure = self._list_sure_situations(name, link)
+        if sure or link.is_representative_id:
             return sure
         proves_identity = not {ID_CARD, BUSINESS_LICENCE}.isdisjoint(link.types)
         return [code for code, parties in self.parties if not (proves_identity and parties is Parties.TWO_APPLICANTS)]
+
+    def list_doubtful_situations(self, name: str, link: Link) -> list[str]:
+        """Return the situations in which the wording does not say whether the document is the filer's."""
+        if link.parts:
+            doubtful = (self.list_doubtful_situations(part.name, part.link) for part in link.parts)
+            return list(dict.fromkeys(code for codes in doubtful for code in codes))
+        if not link.may_be_filers:
+            return []
+        sure = self._list_sure_situations(name, link)
+        return [code for code, _ in self.parties if code not in sure]
+
+    def list_part_links(self, link: Link) -> list[tuple[Part, Link]]:
+        """Return each part with its link as it applies here."""
+        of_others = {code for part in link.parts if part.holder in ("spouse", "other") for code in part.types}
+        found = []
+        for part in link.parts:
+            own_in = link.own_in
+            if not own_in and part.holder == "applicant" and of_others.intersection(part.types):
+                # the other party's document is a part of its own, so one does not stand for both
+                own_in = tuple(code for code, _ in self.parties)
+            found.append((part, self.limit(part.name, replace(part.link, own_in=own_in))))
+        return found
 
     def limit(self, name: str, link: Link) -> Link:
         """Return the link as it applies here. A material of both parties counts as somebody else's."""
@@ -128,10 +212,18 @@ class ServiceContext:
         return link
 
     def _list_sure_situations(self, name: str, link: Link) -> list[str]:
+        if link.is_representative_id:
+            alone = (code for code, parties in self.parties if parties is not Parties.TWO_APPLICANTS)
+            return [code for code in alone if code not in self.may_change_representative]
         sure = {Parties.ONE}
         if names_applicant(name) or _list_holders(link) == {"company"}:
             sure.add(Parties.WITH_OTHERS)
         return [code for code, parties in self.parties if parties in sure]
+
+
+def can_be_split(name: str) -> bool:
+    """A form's blank and a certificate's photo belong to the material's own code, which pages would no longer offer."""
+    return not is_form(name) and _PHOTO.search(name) is None
 
 
 def _list_holders(link: Link) -> set[str]:
@@ -157,11 +249,15 @@ class Links:
     may_add: bool = False
     """Only what a city publishes gets additions, and the situation "none of these"."""
     is_upgrading: bool = False
-    """Version skew with 0.9: it cannot handle `once_per` and `benefit`, so `onehall upgrade finish` publishes them."""
+    """Version skew with 0.9: it cannot handle `once_per`, `benefit`, parts, named situations, a representative's
+    waiver and the new types. So they wait for `onehall upgrade finish`."""
 
     @cached_property
     def types(self) -> Mapping[str, DocumentType]:
-        return {**shipped_types(), **self.own_types}
+        shipped = shipped_types()
+        if self.is_upgrading:
+            shipped = {code: known for code, known in shipped.items() if not known.is_new}
+        return {**shipped, **self.own_types}
 
     @cached_property
     def licence_types(self) -> Mapping[str, DocumentType]:

@@ -11,15 +11,18 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from onehall.contracts.questions.form import ID_CARD, Holder
-from services.cases.catalogue.document_kinds import DocumentType
-from services.cases.catalogue.links.model import Link, normalize
+from onehall.contracts.responses.document_links import MAX_PARTS
+from services.cases.catalogue.document_kinds import DocumentType, shipped_types
+from services.cases.catalogue.links.model import Link, Part, can_be_split, normalize
 
 _MAX_NAME: Final = 80
 _PROVINCES: Final = (
     "(?:河北|山西|辽宁|吉林|黑龙江|江苏|浙江|安徽|福建|江西|山东|河南|湖北|湖南|广东|海南|四川|贵州|云南|陕西|甘肃|青海)省"
     "|(?:北京|天津|上海|重庆)市|(?:内蒙古|广西壮族|西藏|宁夏回族|新疆维吾尔)自治区"
 )
-_COPY: Final = "原件|复印件|扫描件|电子[版件]|正[、和及]?副本|正本|副本|正反两?面|加盖(?:单位)?公章|各?[一二两123]份"
+_COPY: Final = (
+    "原件|复印件|扫描件|电子[版件]|正[、和及]?副本|正\\(副\\)本|正本|副本|正反两?面|加盖(?:单位)?公章|各?[一二两123]份"
+)
 _NOISE: Final = re.compile(
     rf"(?:及其)?(?:{_COPY})(?:[及和或与、,/]?(?:{_COPY}))*|中华人民共和国|{_PROVINCES}|有效期内的?|(?:合法)?有效的?|第?二代"
     r"|^(?:扫描)?(?:提[供交]|出示|上传|交验)|加载统一社会信用代码的|^[获取]得的|(?<=[证照书])旧证(?!明)"
@@ -49,9 +52,20 @@ _CONDITION: Final = re.compile(
 _EXAMPLE_OF_IDENTITY: Final = re.compile("等(?:申请人)?身份(?:证明(?:文件|材料)?|证件)$")
 _PLAIN_REMARK: Final = re.compile(r"\((?:(?:[换补][发领办]|如有|[核查]验|\w{2,3}市|\d)[、/,]?)*\)|(?<=办人)\(代理人\)")
 _REMARK: Final = re.compile(r"\([^()]*\)|等\w*证件$|等$")
-_VAGUE_LICENCE: Final = re.compile(r"[人员方各该拟新已]|单位|相[关应]|有关|前置|^(?:安全生产|\w{1,3})(?:许可|执业)证")
-"""Matches a holder's word, or a name of several types: a mine's 安全生产许可证 is not that of a chemical plant."""
+_VAGUE_LICENCE: Final = re.compile(r"[人员方各该拟新已]|单位|相[关应]|有关|前置|^\w{1,3}(?:许可|执业)证")
+"""Matches a holder's word, or a name of several types: a restaurant's 卫生许可证 is not that of a water works."""
 _LICENCE: Final = re.compile(r"(?:(?![的证])[一-鿿]){2,14}(?:许可证|[登注][记册]证|执业证|资格证|合格证|养殖证)书?")
+_HEAD_OF_BODY: Final = re.compile(r"(?<=法定代表人)(?:或者?|/)(?:单位|企业|主要)?负责人")
+"""A body that is no legal person has a head in place of a representative."""
+_NAMED_IN_REMARK: Final = re.compile(r"(?:文件|材料|证明|证件|证照)\(([^()]*)\)$")
+_BOTH: Final = re.compile("^(?:申请人|借款人)?(?:(夫妻)(?:双方)?|(?:男女)?双方)的?")
+_OWNER: Final = re.compile(
+    "^.*?(?:人员?|[甲乙男女双对买卖]方|者|[亲家遗]属|父母|[父母]亲|配偶|子女|[股房]东|职工|学生)(?!民)的?"
+)
+_DOCUMENT: Final = re.compile(
+    "^[^附其].*(?:[证书照簿薄卡单票函件本图]|证明|合同|协议|[材资]料|报告|章程|执照|存折|决[议定]|批[复文]|记录)$"
+)
+"""Matches the name of a document that stands by itself. An annex does not."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +79,8 @@ class Proposal:
 class Proposer:
     def __init__(self, types: Iterable[DocumentType]) -> None:
         self._types: dict[str, DocumentType] = {}
-        for known in types:
+        # a city's own type keeps its name when a release ships one like it, because its services issue that type
+        for known in sorted(types, key=lambda known: known.code in shipped_types()):
             for spelling in (normalize(known.name["zh-Hans"]), *known.spellings):
                 self._types.setdefault(spelling, known)
                 self._types.setdefault(re.sub("证书$", "证", spelling), known)
@@ -77,6 +92,8 @@ class Proposer:
             return None
         text = _NOISE.sub("", _CONDITION.sub("", normalize(name)))
         text = _EXAMPLE_OF_IDENTITY.sub("或身份证", _PLAIN_REMARK.sub("", text))
+        text, heads = _HEAD_OF_BODY.subn("", text)
+        named = _NAMED_IN_REMARK.search(text)
         remarks = "".join(_REMARK.findall(text))
         text = _REMARK.sub("", text)
         # in "A、B或C" the comma may mean "or", too
@@ -84,9 +101,58 @@ class Proposer:
         if _AND.search(text) or _OTHER_DOCUMENT.search(remarks) or "含" in remarks:
             return None
         proposal = self._read_alternatives(text) or _propose_type(text)
-        if proposal and (remarks or commas):
+        if proposal is None and named and not _OWNER.search(text) and not _AND.search(named[1]):
+            proposal = self._read_alternatives(named[1])
+        if proposal and (remarks or commas or heads):
             return replace(proposal, is_sure=False)
         return proposal
+
+    def propose_parts(self, name: str) -> Proposal | None:
+        """Read a name as several documents. That is never sure: 、 may mean "or", and 双方 may be two other people."""
+        text = _PLAIN_REMARK.sub("", _NOISE.sub("", _CONDITION.sub("", normalize(name))))
+        # a remark, an "or" or an "and so on" would be lost in the parts' names
+        if len(name) > _MAX_NAME or not can_be_split(name) or re.search("[()等]", text) or _OR.search(text):
+            return None
+        names = self._list_part_names(text)
+        if not 1 < len(names) <= MAX_PARTS or len(set(names)) < len(names):
+            return None
+        parts = []
+        for part_name in names:
+            proposal = self._read(part_name)
+            parts.append(Part(part_name, proposal.link.types, proposal.link.holder) if proposal else Part(part_name))
+        return Proposal(Link(parts=tuple(parts))) if any(part.link.spares_upload for part in parts) else None
+
+    def _list_part_names(self, text: str) -> list[str]:
+        """Return one name for each document of each holder, or none if a word is neither. A holder carries over."""
+        names = []
+        owners = [""]
+        named: list[str] = []
+        for segment in filter(None, _AND.split(text.replace("以及", "及"))):
+            if both := _BOTH.match(segment):
+                named += ["申请人本人", "配偶" if both[1] else "对方"]
+                document = segment[both.end() :]
+            else:
+                owner, document = self._split_owner(segment)
+                if owner:
+                    named.append(owner)
+            if not document:
+                continue
+            if not _DOCUMENT.match(document):
+                return []
+            owners = named or owners
+            named = []
+            names += [owner + document for owner in owners]
+        return [] if named else names
+
+    def _split_owner(self, segment: str) -> tuple[str, str]:
+        """Return the words that say whose a document is, and the rest."""
+        head = self._head.search(segment)
+        before = segment[: head.start()] if head else segment
+        if head and before.removesuffix("居民"):
+            owner = before.removesuffix("居民")
+            return owner, segment[len(owner) :]
+        found = _OWNER.match(before)
+        return (found[0], segment[found.end() :]) if found else ("", segment)
 
     def is_held_licence(self, name: str, code: str) -> bool:
         """Return whether a material is the applicant's licence of this type, in a service of its family. There a second

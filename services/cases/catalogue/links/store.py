@@ -14,12 +14,12 @@ from chassis.db import feature_gates
 from chassis.db.database import Session
 from services.cases.catalogue.additions.model import Additions
 from services.cases.catalogue.document_kinds import DocumentType
-from services.cases.catalogue.links.model import Link, Links, ResultLink, Target
+from services.cases.catalogue.links.model import Link, Links, Part, ResultLink, Target
 from services.cases.catalogue.paper_forms.model import CheckedForm
 
 _LOAD: Final = text(
     """
-    SELECT (SELECT json_agg(json_build_array(name, item, types, holder)) FROM document_links) AS links,
+    SELECT (SELECT json_agg(json_build_array(name, item, types, holder, own_in, parts)) FROM document_links) AS links,
         (SELECT json_agg(linked) FROM (
             SELECT item, json_object_agg(situation, effect) AS effects, type, is_unlimited, is_handed_back,
                 -- release 0.6 did not ask, and printed
@@ -42,14 +42,17 @@ _ADD_TYPES: Final = text(
 _SAVE: Final = text(
     """
     WITH changes AS (
-        SELECT * FROM json_to_recordset(CAST(:rows AS json)) AS change(name text, item text, types text[], holder text)
+        SELECT * FROM json_to_recordset(CAST(:rows AS json)) AS change(
+            name text, item text, types text[], holder text, own_in text[], parts jsonb
+        )
     ), taken_back AS (
         DELETE FROM document_links WHERE (name, item) IN (SELECT name, item FROM changes WHERE types IS NULL)
     )
-    INSERT INTO document_links (name, item, types, holder, confirmed_by, confirmed_at)
-    SELECT name, item, types, holder, :author, :at FROM changes WHERE types IS NOT NULL
+    INSERT INTO document_links (name, item, types, holder, own_in, parts, confirmed_by, confirmed_at)
+    SELECT name, item, types, holder, own_in, parts, :author, :at FROM changes WHERE types IS NOT NULL
     ON CONFLICT (name, item) DO UPDATE
-    SET types = excluded.types, holder = excluded.holder, confirmed_by = :author, confirmed_at = :at
+    SET types = excluded.types, holder = excluded.holder, own_in = excluded.own_in, parts = excluded.parts,
+        confirmed_by = :author, confirmed_at = :at
     """
 )
 _DELETE_RESULTS: Final = text("DELETE FROM result_links WHERE item = ANY(:items)")
@@ -74,8 +77,12 @@ def load(session: Session, items: Iterable[str] = ()) -> Links:
     forms: dict[str, dict[str, CheckedForm]] = {}
     for item, document, form_id in row.places or ():
         forms.setdefault(item, {})[document] = CheckedForm(**row.forms[form_id])
+    confirmed = {}
+    for name, item, types, holder, own_in, stored_parts in row.links or ():
+        parts = tuple(Part(part["name"], tuple(part["types"]), part["holder"]) for part in stored_parts)
+        confirmed[Target(name, item)] = Link(tuple(types), holder, tuple(own_in), parts)
     return Links(
-        {Target(name, item): Link(tuple(types), holder) for name, item, types, holder in row.links or ()},
+        confirmed,
         {code: DocumentType(code, name) for code, name in (row.types or {}).items()},
         may_announce_collection=True,
         may_limit_to_situations=True,
@@ -110,7 +117,7 @@ def save(session: Session, changes: Mapping[Target, Link | None], author: str, a
     for target, link in changes.items():
         row = target._asdict()
         if link:
-            row |= {"types": link.types, "holder": link.holder}
+            row |= asdict(link)
         rows.append(row)
     session.execute(_SAVE, {"rows": json.dumps(rows), "author": author, "at": at})
 

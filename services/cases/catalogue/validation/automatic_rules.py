@@ -166,7 +166,7 @@ def is_provable(document: Document, item: ServiceItem, catalogue: Catalogue) -> 
     if is_generated(document, catalogue):
         # an item can call any record `held`, but nothing looks it up. Only the shipped kinds are made from the form
         return any(shipped().get(code, {}).get("held") for code in document.proofs)
-    if document.is_own_id or document.is_own_licence or document.keys:
+    if document.is_own_id or document.is_representative_id or document.is_own_licence or document.keys:
         return True
     if item.result and item.result.acts_on_held and item.result.code in document.proofs:
         return True

@@ -454,6 +454,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "按條件顯示的欄位不能總是必填，請寫入 then",
         "a field that is shown on a condition cannot always be required; require it in `then`",
     ),
+    "split": (
+        "拆分的材料须为非必交并写 is_split，各部分用 part_of 写它的代码，且不能按行提交",
+        "拆分的材料須為非必交並寫 is_split，各部分用 part_of 寫它的代碼，且不能按行提交",
+        "a compound material is optional and has is_split; its parts name it in part_of, and have no for_each",
+    ),
     "follow-closed": (
         "材料可以后补，但事项不开放容缺受理",
         "材料可以後補，但事項不開放容缺受理",

@@ -129,7 +129,13 @@ def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, Localized
 
 
 def _errors_of_documents(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
+    wholes = {document["code"] for document in description.get("documents", ()) if document.get("is_split")}
+    with_parts = {document.get("part_of") for document in description.get("documents", ())}
     for index, document in enumerate(description.get("documents", ())):
+        if "part_of" in document and (document["part_of"] not in wholes or "for_each" in document):
+            yield f"$.documents[{index}].part_of", localize("split")
+        if document.get("is_split") and (document["code"] not in with_parts or Document.of(document).is_required):
+            yield f"$.documents[{index}].is_split", localize("split")
         if document.get("may_follow") and not description.get("provisional_acceptance", {}).get("open"):
             yield f"$.documents[{index}].may_follow", localize("follow-closed")
         if document.get("may_be_declared") and not description.get("commitment", {}).get("open"):

@@ -11,7 +11,8 @@ from services.cases.documents.attachments.domain import printed_in
 
 def is_excusable(document: Document) -> bool:
     """No certificate could be issued without the photo that it shows."""
-    return document.may_be_absent and document.is_required and not document.described.get("is_printed")
+    is_asked = document.is_required or document.is_split
+    return document.may_be_absent and is_asked and not document.described.get("is_printed")
 
 
 def list_excusable(item: Mapping[str, Any]) -> list[str]:

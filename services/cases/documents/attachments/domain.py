@@ -12,7 +12,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from onehall.contracts import typed
+from chassis.domain.document_name_detection import is_members_id
+from onehall.contracts import questions, typed
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.files import (
     ANSWER_PHOTO,
@@ -222,6 +223,11 @@ def printed_in(item: Mapping[str, Any]) -> str | None:
     """Return the document whose picture the item's certificates show, or None if they show none."""
     result = item.get("result", {})
     return result.get("photo") if result.get("electronic") else None
+
+
+def is_members_card(document: questions.Document) -> bool:
+    """Return whether, for a company, the applicant's own ID card means that of the member who submits."""
+    return document.holder is None or is_members_id(document.name["zh-Hans"])
 
 
 def is_owed(described: Mapping[str, Any]) -> bool:

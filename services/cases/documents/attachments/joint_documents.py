@@ -24,6 +24,8 @@ PartItem = tuple[dict[str, Any], Mapping[str, str]]
 """The description of a part, and the joint codes of its documents."""
 
 _CONDITIONS: Final = ("only_if", "only_within", "only_any", "required_then")
+_OF_ALL_PARTS: Final = ("is_own_id", "is_representative_id", "is_split", "part_of")
+"""A merged document keeps these keys only if all parts agree."""
 
 
 def described(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any] | None = None) -> dict[str, Any]:
@@ -139,13 +141,17 @@ def merged(items: Iterable[PartItem]) -> list[dict[str, Any]]:
                 "is_printed": each["code"] == attachments.printed_in(item),
                 "items": [{"item": item["code"], "item_name": item["name"]}],
             }
-            # the parts may be about different people
-            own.pop("is_own_id", None)
+            if "part_of" in own:
+                own["part_of"] = joint_code(codes, own["part_of"])
             if own.pop("own_in", None):
                 # the answers are not known yet, and the joint form has other names for situations
-                own.pop("holder", None)
+                own = _without(own, "holder", "is_own_id", "is_representative_id")
             found[code] = _merge_two(found[code], own) if code in found else own
     return list(found.values())
+
+
+def _without(described: dict[str, Any], *keys: str) -> dict[str, Any]:
+    return {key: value for key, value in described.items() if key not in keys}
 
 
 def _as_upload(described: dict[str, Any]) -> dict[str, Any]:
@@ -167,10 +173,15 @@ def _merge_two(one: dict[str, Any], other: dict[str, Any]) -> dict[str, Any]:
     both items.
     """
     needed = [each for each in (one, other) if Document.of(each).is_required]
+    is_members = attachments.is_members_card(Document.of(one)) and attachments.is_members_card(Document.of(other))
+    if not is_members and (one.get("holder") != other.get("holder") or one["name"] != other["name"]):
+        # the merged name would say otherwise than one of the parts whose card a company has to bring
+        one = _without(one, "is_own_id")
+    one = _without(one, *(key for key in _OF_ALL_PARTS if one.get(key) != other.get(key)))
     if any(one.get(key) != other.get(key) for key in _CONDITIONS):
         one = _undecided(one, one.get("for_each"))
     if one.get("holder") != other.get("holder") or Document.of(one).is_own_licence != Document.of(other).is_own_licence:
-        one = {key: value for key, value in one.items() if key != "holder"}
+        one = _without(one, "holder")
     if "may_be_absent" in one or "may_be_absent" in other:
         one = one | {"may_be_absent": all(document.get("may_be_absent") for document in needed)}
     at_acceptance = all(each.get("needed") == attachments.ACCEPTANCE for each in needed or (one, other))

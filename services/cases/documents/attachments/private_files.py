@@ -49,8 +49,11 @@ def _is_personal_print(tx: Transaction, target: UploadTarget, item: ServiceItem,
 
 
 def _list_private_documents(item: Mapping[str, Any]) -> list[str]:
-    return [
-        document["code"]
-        for document in item.get("documents", ())
-        if document.get("is_own_id") or document.get("holder") == "agent" or has_agent_id(document["name"]["zh-Hans"])
-    ]
+    """A file under the code of a compound material shows all its parts."""
+    codes = []
+    for document in item.get("documents", ()):
+        if document.get("is_own_id") or document.get("holder") == "agent" or has_agent_id(document["name"]["zh-Hans"]):
+            codes.append(document["code"])
+            if "part_of" in document:
+                codes.append(document["part_of"])
+    return codes

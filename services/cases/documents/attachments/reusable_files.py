@@ -119,7 +119,7 @@ class _Meanings:
         return self._found[key]
 
     def _read(self, document: Document, item: ServiceItem) -> Link | None:
-        if document.holder or not all(code.startswith("paper-") for code in document.proofs):
+        if document.holder or document.part_of or not all(code.startswith("paper-") for code in document.proofs):
             return Link(document.proofs, document.holder or "applicant")
         name = document.name["zh-Hans"]
         service = ServiceContext.of(

@@ -13,12 +13,12 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.joint_parts import asked_of
 from services.cases.core.joint_parts import store as joint_store
 from services.cases.core.parties import store as parties
-from services.cases.core.store import clear_identified
+from services.cases.core.store import clear_by_representative, clear_identified
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import find_differing
 from services.cases.documents.applicant_identity.commands import list_confirmed_fields, update_filer
 from services.cases.documents.prefilling import store
-from services.cases.documents.prefilling.id_card_waiver import is_about_account
+from services.cases.documents.prefilling.id_card_waiver import is_about_account, names_own_company
 from services.cases.rules.workflow.case import Case
 
 
@@ -67,6 +67,8 @@ def update_identified(tx: Transaction, case: Case, item: ServiceItem, answers: M
     """Ask for the ID card after all if a corrected form names somebody else."""
     if case.is_identified and not (tx.account and is_about_account(item, answers, tx.account)):
         clear_identified(tx.session, case.number)
+    if case.is_by_representative and not (tx.account and names_own_company(item, answers, tx.account)):
+        clear_by_representative(tx.session, case.number)
 
 
 def _differing(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[str]:

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from onehall.contracts.actors import IN_PERSON
-from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME
+from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME, OF_COMPANY
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
@@ -31,6 +31,37 @@ def is_identified(tx: Transaction, subject: Subject, sources: Mapping[str, str] 
     if tx.account is not None:
         return is_about_account(item, answers, tx.account)
     return sources is not None and all(sources.get(name) == ACCOUNT for name in _identifying(item, answers))
+
+
+def is_by_representative(
+    tx: Transaction, subject: Subject, sources: Mapping[str, str] | None = None, representative: str | None = None
+) -> bool:
+    """Return whether the item asks for the legal representative's ID card, and that person files at level 3.
+
+    Without the account, a draft's pages pass the member who was the `representative` when they joined the draft.
+    """
+    item = subject.item
+    if not tx.actor.is_company or tx.actor.acr < IN_PERSON:
+        return False
+    if not any(document.is_representative_id for document in item.documents):
+        return False
+    if tx.account is None:
+        fields = _list_company_fields(item, subject.answers)
+        is_prefilled = sources is not None and all(sources.get(name) == ACCOUNT for name in fields)
+        return is_prefilled and representative is not None and representative == tx.actor.member
+    is_verified = bool(tx.account.get("is_representative") and tx.account.get("verification"))
+    return is_verified and names_own_company(item, subject.answers, tx.account)
+
+
+def names_own_company(item: ServiceItem, answers: Mapping[str, Any], account: Mapping[str, Any]) -> bool:
+    """A form that names another company or another representative asks for somebody else's card."""
+    return _list_company_fields(item, answers).isdisjoint(find_differing(item.description["form"], answers, account))
+
+
+def _list_company_fields(item: ServiceItem, answers: Mapping[str, Any]) -> set[str]:
+    fields = item.description["form"]["properties"]
+    marks = OF_COMPANY.keys() - {"company-address"}
+    return {name for name, field in fields.items() if field.get(MARK) in marks and answers.get(name)}
 
 
 def is_about_account(item: ServiceItem, answers: Mapping[str, Any], account: Mapping[str, Any]) -> bool:

@@ -59,6 +59,7 @@ class Bring(StrEnum):
 _MISSING: Final = (State.DUE_AT_FILING, State.DUE_BY_ACCEPTANCE)
 _DUE: Final = (*_MISSING, State.MAY_FOLLOW)
 _ANSWERS_REQUEST: Final = (Category.UPLOADED, Category.SEEN, Category.FETCHED, Category.DECLARED)
+_PROVIDES_PARTS: Final = (Category.UPLOADED, Category.SEEN, Category.DECLARED, Category.ABSENT)
 _BRING: Final = {
     Category.FETCHED: Bring.FETCHED,
     Category.GENERATED: Bring.FETCHED,
@@ -115,6 +116,11 @@ class Checklist:
     def list_due_at_filing(self, *, is_whole: bool) -> list[str]:
         """A filing that `is_whole` also brings what is due by the acceptance."""
         return self.missing if is_whole else self.list_in(State.DUE_AT_FILING)
+
+    @property
+    def named_lines(self) -> list[Line]:
+        """The lines that people read. A compound material is named by its parts."""
+        return [line for line in self.lines if not line.document.is_split]
 
     @property
     def missing(self) -> list[str]:
@@ -217,6 +223,7 @@ class _Builder:
     def __init__(self, item: Mapping[str, Any], facts: Facts, visit: Visit) -> None:
         self._facts = facts
         self._records: dict[Way, Records | None] = {way: way.list_records(facts) for way in WAYS}
+        self._extend_to_parts(item)
         self._declarable = declarable(item)
         self._is_provisional = bool(item.get("provisional_acceptance", {}).get("open"))
         self._visit = visit
@@ -233,6 +240,21 @@ class _Builder:
         is_open = document.code not in self._facts.demanded and all(way.category is Category.ABSENT for way in recorded)
         may_declare = is_open and document.code in self._declarable
         return Line(document, ways, recorded, state, self._find_bring(document, ways, state), may_declare)
+
+    def _extend_to_parts(self, item: Mapping[str, Any]) -> None:
+        """What is recorded under a compound material counts for each part, in the same way and from the same time."""
+        wholes = {entry["code"]: entry["part_of"] for entry in item.get("documents", ()) if "part_of" in entry}
+        for way, records in self._records.items() if wholes else ():
+            if not records or way.category not in _PROVIDES_PARTS:
+                continue
+            extended = dict(records)
+            for code, whole in wholes.items():
+                if whole in records and not self._is_overruled(way, whole):
+                    extended[code] = max(records[whole], records.get(code, records[whole]))
+            self._records[way] = extended
+
+    def _is_overruled(self, way: Way, code: str) -> bool:
+        return way.category is Category.ABSENT and code in self._facts.demanded
 
     def _list_requested(self, item: Mapping[str, Any]) -> tuple[str, ...]:
         request = self._facts.request

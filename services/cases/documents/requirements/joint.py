@@ -17,6 +17,7 @@ from services.cases.documents.attachments.joint_documents import described, merg
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import joint as joint_declarations
 from services.cases.documents.declarations.store import list_demands
+from services.cases.documents.prefilling.card_waivers import CardWaivers
 from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.store import JOINT_CASES
 from services.cases.documents.requirements.views import documents_view
@@ -45,7 +46,10 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
     absent = absences.load_of_joint(tx, joint, item)
     codes = {part.case.number: part.documents for part in parts if part.case}
     demands = list_demands(tx.session, list(codes)) if absent else ()
+    waivers = CardWaivers.of_parts(parts)
     facts = Facts(
+        is_identified=waivers.is_identified,
+        is_by_representative=waivers.is_by_representative,
         is_for_applicant=tx.actor.subject == applicant,
         files=files,
         seen=always(store.list_seen(tx.session, joint)),

@@ -119,6 +119,7 @@ def load_for_page(
     requests = correction_history.requests_in(history)
     facts = Facts(
         is_identified=case.is_identified,
+        is_by_representative=case.is_by_representative,
         is_for_applicant=tx.actor.subject == case.applicant,
         files=[file for file in files if is_visible(tx, file)],
         seen=correction_history.documents_seen(history),
@@ -192,10 +193,11 @@ def build_for_cases(
         key: object = case.number
         if case.number not in forms and all(row["way"] != store.DEMANDED for row in own):
             provided = frozenset((row["way"], row["document"]) for row in own)
-            key = item, is_company(case.applicant), case.is_identified, visit, provided
+            key = item, is_company(case.applicant), case.is_identified, case.is_by_representative, visit, provided
         if key not in built:
             facts = Facts(
                 is_identified=case.is_identified,
+                is_by_representative=case.is_by_representative,
                 is_for_applicant=is_for_applicant,
                 is_answer_awaited=case.status in AWAITING,
                 visit=visit,

@@ -102,7 +102,7 @@ def _list_unanswered(tx: Transaction, case: Case, item: ServiceItem, request: Re
     if not (may_change and isinstance(form, dict)):
         return requested
     # The ID card is not waived, because the corrected form may name somebody else.
-    facts = replace(checklist.facts, is_identified=False, kept=())
+    facts = replace(checklist.facts, is_identified=False, is_by_representative=False, kept=())
     after = build(item.description, validation.as_filed(form, item.validator), facts)
     due = correction_effects.list_due(store.load_resolved(tx, case.number, item.description), after, requested)
     # a form that the correction newly asks for is confirmed or printed once the answers are saved
@@ -140,7 +140,9 @@ def require_seen(tx: Transaction, case: Case, details: Details) -> None:
     if details.seen is None:
         return
     known = {*details.seen, *(each.document for each in details.missing if each.document)}
-    lacking = [code for code in load_for_case(tx, case).unseen if code not in known]
+    checklist = load_for_case(tx, case)
+    known |= {line.code for line in checklist.lines if line.document.part_of in known}
+    lacking = [code for code in checklist.unseen if code not in known]
     if lacking:
         raise InvalidInput([Fault(pointer=f"/seen/{code}", rule="original", value=code) for code in lacking])
 

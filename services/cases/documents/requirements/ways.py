@@ -5,18 +5,16 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from enum import Enum, auto
 from typing import Final
 
-from chassis.domain import document_name_detection
 from onehall.contracts.questions import Document
 from services.cases.core.store import is_undone
 from services.cases.documents.absences.domain import is_excusable
-from services.cases.documents.attachments.domain import CLEAN, HANDED_IN, Attachment
+from services.cases.documents.attachments.domain import CLEAN, HANDED_IN, Attachment, is_members_card
 from services.cases.documents.confirmations.record import Confirmation
 from services.cases.documents.declarations.domain import Declaration, active_documents
 from services.cases.documents.evidence import domain as evidence
@@ -55,6 +53,8 @@ class Facts:
     is_company: bool = False
     is_identified: bool = False
     """Whether a clerk has seen the applicant's ID card, and the form names nobody else."""
+    is_by_representative: bool = False
+    """Whether the company's legal representative files, and a clerk has seen their ID card."""
     is_for_applicant: bool = False
     """Whether the reader is the applicant, for whom it counts that they can do no more about a document."""
     files: Sequence[Attachment] = ()
@@ -213,17 +213,12 @@ ABSENT: Final = Way(
     is_void=lambda document, facts: not is_excusable(document) or document.code in facts.demanded,
 )
 
-_PROOF_OF_IDENTITY: Final = re.compile("身份证明(?:文件|材料)?")
-"""Asked of a company, this means its licence or the card of the member who submits, and both are verified."""
-
 
 def _is_verified_card(document: Document, facts: Facts) -> bool:
     """A linked 工伤职工身份证 is the applicant's when the worker files, but not the member's when the employer does."""
     if not (facts.is_identified and document.is_own_id):
         return False
-    if not facts.is_company or document.holder is None:
-        return True
-    return document_name_detection.is_own_id(_PROOF_OF_IDENTITY.sub("身份证", document.name["zh-Hans"]))
+    return not facts.is_company or is_members_card(document)
 
 
 OWN_LICENCE: Final = Way(
@@ -234,6 +229,12 @@ OWN_LICENCE: Final = Way(
     is_proof=True,
 )
 OWN_ID: Final = Way("own-id", Category.WAIVED, rule=_is_verified_card, is_proof=True)
+REPRESENTATIVE_ID: Final = Way(
+    "representative-id",
+    Category.WAIVED,
+    rule=lambda document, facts: facts.is_by_representative and document.is_representative_id,
+    is_proof=True,
+)
 GENERATED: Final = Way(
     "generated", Category.GENERATED, rule=lambda document, facts: document.code in facts.generated, is_proof=True
 )
@@ -251,6 +252,7 @@ WAYS: Final = (
     CONFIRMED,
     OWN_LICENCE,
     OWN_ID,
+    REPRESENTATIVE_ID,
     GENERATED,
     ABSENT,
 )

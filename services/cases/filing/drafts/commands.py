@@ -63,6 +63,7 @@ def save_draft(
     item_version: int | None = None,
     about: tuple[Known, ...] = (),
     asks_for_whom: bool = False,
+    account: Mapping[str, Any] | None = None,
 ) -> SavedDraft:
     """Save changed answers in a draft, in their canonical spelling.
 
@@ -79,7 +80,9 @@ def save_draft(
     applicant = roles.applicant_of(tx.actor)
     values, filled, save_id = require_object(changes), _require_sources(sources or {}), _require_save(save)
     before = lock_draft(tx, draft_access.require_id(draft_id))
-    draft = before or replace(_begin(tx, draft_id, item, base, item_version), about=about, asks_for_whom=asks_for_whom)
+    draft = before or replace(
+        _begin(tx, draft_id, item, base, item_version, account), about=about, asks_for_whom=asks_for_whom
+    )
     offered = tx.item(draft.item, draft.item_version)
     validator = offered.validator
     if masked := handler_id_masking.masked_fields(tx, offered):
@@ -149,10 +152,18 @@ def begin_draft(
         item_version=item_version,
         about=about,
         asks_for_whom=asks_for_whom,
+        account=account,
     )
 
 
-def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None, item_version: int | None) -> Draft:
+def _begin(
+    tx: Transaction,
+    draft_id: str,
+    item: str | None,
+    base: int | None,
+    item_version: int | None,
+    account: Mapping[str, Any] | None,
+) -> Draft:
     applicant = roles.applicant_of(tx.actor)
     if item is None:
         raise NotFound("draft", draft_id)
@@ -173,7 +184,9 @@ def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None, i
     if draft_count >= max_drafts:
         raise TooManyDrafts(max_drafts)
     draft = domain.begun(known, applicant.subject, offered.code, offered.version, channel=applicant.channel, at=tx.now)
-    return replace(draft, members=domain.Members.only(applicant.member)) if applicant.member else draft
+    return (
+        replace(draft, members=domain.Members.only(applicant.member).with_role(account)) if applicant.member else draft
+    )
 
 
 def _persist(tx: Transaction, draft: Draft, before: Draft | None) -> None:

@@ -11,7 +11,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import joint_documents
 from services.cases.documents.confirmations.record import find_capacity, make_check_code
 from services.cases.documents.evidence import store as evidence_store
-from services.cases.documents.prefilling.id_card_waiver import is_identified
+from services.cases.documents.prefilling.card_waivers import find_waivers
 from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.checklist import Checklist, State, build
 from services.cases.documents.requirements.views import documents_view
@@ -73,8 +73,11 @@ def load_checklists(tx: Transaction, drafts: Sequence[Draft]) -> dict[str, Check
 def _describe(tx: Transaction, draft: Draft, evidence: Mapping[str, str]) -> loaders.Application:
     item = tx.item(draft.item, draft.item_version)
     answers = validation.only_asked(draft.form, item.validator)
+    subject = Subject(item, answers, for_whom.read(tx, item, draft))
+    waivers = find_waivers(tx, subject, draft.sources, draft.members.representative if draft.members else None)
     facts = Facts(
-        is_identified=is_identified(tx, Subject(item, answers, for_whom.read(tx, item, draft)), draft.sources),
+        is_identified=waivers.is_identified,
+        is_by_representative=waivers.is_by_representative,
         evidence=evidence,
         fillable=[document.code for document in item.online_forms],
         may_confirm=find_capacity(tx.actor, tx.confirmation_assurance) is not None,

@@ -119,10 +119,18 @@ class Members:
     current: str
     prefilled: tuple[str, ...]
     set_aside: Mapping[str, Mapping[str, Entry]]
+    representative: str | None = None
+    """The member who was the verified legal representative when they joined. The filing checks that again."""
 
     @classmethod
     def only(cls, member: str) -> Members:
         return cls(member, (member,), {})
+
+    def with_role(self, account: Mapping[str, Any] | None) -> Members:
+        """`account` is that of the current member."""
+        if account and account.get("is_representative") and account.get("verification"):
+            return replace(self, representative=self.current)
+        return self
 
 
 @dataclass(frozen=True, slots=True)

@@ -58,7 +58,7 @@ def prefill(tx: Transaction, draft: Draft, account: Mapping[str, Any] | None) ->
     allowed = applicant_facts.OF_AGENT.intersection(list_allowed_facts(tx.actor) or applicant_facts.OF_AGENT)
     found = fill(item, list(applicant_facts.of_account(account)), draft.form, allowed, today=day_of(tx.now))
     entries = {name: Entry(value, 0, tx.actor.channel, source=source) for name, (value, source) in found.items()}
-    members = replace(draft.members, prefilled=(*draft.members.prefilled, draft.members.current))
+    members = replace(draft.members, prefilled=(*draft.members.prefilled, draft.members.current)).with_role(account)
     return replace(draft, entries={**entries, **draft.entries}, members=members)
 
 

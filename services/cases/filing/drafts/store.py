@@ -252,7 +252,7 @@ def _read_members(stored: dict[str, Any] | None) -> Members | None:
         member: {name: Entry(**entry) for name, entry in entries.items()}
         for member, entries in stored["set_aside"].items()
     }
-    return Members(stored["current"], tuple(stored["prefilled"]), set_aside)
+    return Members(stored["current"], tuple(stored["prefilled"]), set_aside, stored.get("representative"))
 
 
 def _associated_data(draft_id: str) -> bytes:

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from onehall.contracts.questions import conditional_documents
 from services.cases.casework import dependent_parts
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part
 from services.cases.core.parties import stated_company
@@ -22,6 +23,7 @@ from services.cases.documents.evidence.unusable_consents import LATER_PART, NOT_
 from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.for_whom.question import add_implied
 from services.cases.documents.prefilling import commands as prefilling
+from services.cases.documents.prefilling.card_waivers import CardWaivers, find_waivers
 from services.cases.documents.results import payee
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
@@ -60,6 +62,9 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     for_whom_answer.require_fitting(tx, item, filing.applicant, filing.answers, filing.for_whom)
     payee.require_may_file(tx, item, filing.answers, filing.for_whom)
     record_filer(tx, number, item, filing.answers)
+    if filing.partner is None:
+        waivers = find_waivers(tx, Subject(item, filing.answers, filing.for_whom))
+        filing = replace(filing, is_identified=waivers.is_identified, is_by_representative=waivers.is_by_representative)
     ready = domain.ready(store.load_parts(tx.session, number))
     unused = _unusable_consents(tx, filing, ready, draft) if filing.consents or draft else {}
     begun = _begin_parts(tx, filing, joint, ready, unused)
@@ -129,6 +134,7 @@ def _begin_parts(
             unused_consents=unused.get(part.item),
             stated_code=stated_company.find_code(filing.item, filing.answers),
             is_filed_with_it=True,
+            waivers=CardWaivers(filing.is_identified, filing.is_by_representative),
         )
     return begun
 

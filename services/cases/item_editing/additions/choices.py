@@ -123,6 +123,8 @@ def list_photos(guide: Guide) -> dict[str, LanguageText]:
     """Return the guide's materials that could be a photo."""
     photos = {}
     for document in guide.item.documents:
+        if document.is_split or document.part_of:
+            continue
         is_upload = document.source == "applicant" and not (document.is_form or document.is_own_id or document.for_each)
         if is_upload and document.code in guide.source.get("documents", ()):
             photos[document.code] = document.name

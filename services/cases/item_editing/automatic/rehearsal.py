@@ -35,6 +35,7 @@ _LAST: Final = text(
     f"""
     WITH last AS (SELECT * FROM cases WHERE item = ANY (:codes) ORDER BY number DESC LIMIT :most)
     SELECT cases.number, item, {form_loader.of_case()} AS form, applicant, submitted_at, is_identified, records,
+        is_by_representative,
         {WAS_OVERRULED} AS was_overruled,
         decision IS NOT NULL AND NOT is_automatic AS was_decided,
         coalesce(joint, partner, filed_hall) IS NULL AS is_direct, filing.actor, filing.details -> 'seen' AS seen,
@@ -74,7 +75,9 @@ def _would_pass(tx: Transaction, item: ServiceItem, row: Row[Any]) -> bool:
     answers = {name: answer for name, answer in form.items() if name in item.form.questions}
     # Originals that staff saw after the filing would have come too late.
     records = [record for record in row.records or () if record["way"] != ways.SEEN.name]
-    facts = ways.Facts(is_identified=row.is_identified, seen=ways.always(row.seen or ()))
+    facts = ways.Facts(
+        is_identified=row.is_identified, is_by_representative=row.is_by_representative, seen=ways.always(row.seen or ())
+    )
     checklist = build_from_rows(tx, Application(row.number, row.applicant, item.description, answers, facts), records)
     fetched = {line.code for line in checklist.lines if ways.FETCHED in line.ways}
     uploaded = [line for line in checklist.lines if line.has(ways.Category.UPLOADED)]

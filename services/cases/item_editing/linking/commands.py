@@ -15,14 +15,14 @@ from chassis.db.database import Database, Session
 from chassis.util import clock
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions.form import HOLDERS
-from onehall.contracts.responses.document_links import MAX_TYPE_NAME, LinksPublished
+from onehall.contracts.responses.document_links import MAX_PART_NAME, MAX_PARTS, MAX_TYPE_NAME, LinksPublished
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.additions import store as additions_store
 from services.cases.catalogue.document_kinds import DocumentType
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.form_library import list_paying_forms
 from services.cases.catalogue.links import store
-from services.cases.catalogue.links.model import Link, Links, Target, normalize
+from services.cases.catalogue.links.model import Link, Links, Part, Target, can_be_split, normalize
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.document_compiler import short_hash
 from services.cases.catalogue.source.translations import in_all_languages
@@ -54,7 +54,7 @@ def find_or_make_type(links: Links, name: str) -> DocumentType:
     """Return the type that has this name or spelling, or else a new one. Its code follows from the name, so two
     people who add it at once add the same."""
     key = normalize(name)
-    for known in links.types.values():
+    for known in (*links.own_types.values(), *links.types.values()):
         if key in (normalize(known.name["zh-Hans"]), *known.spellings):
             return known
     return DocumentType(f"city-{short_hash(key)}", in_all_languages(name))
@@ -74,7 +74,14 @@ def save_links(session: Session, decisions: Sequence[Decision], author: str) -> 
             named = [find_or_make_type(links, name) for name in new_types]
             added += [new for new in named if new.code not in links.types]
             types = tuple(dict.fromkeys([*link.types, *(new.code for new in named)]))
-            link = replace(link, types=types) if types else Link()
+            if link.parts:
+                _require_valid_parts(decision.targets, replace(link, types=types), links)
+            link = replace(link, types=types) if types else Link(parts=link.parts, own_in=link.own_in)
+            if not link.may_be_filers:
+                link = replace(link, own_in=())
+            if links.is_upgrading and (link.parts or link.own_in):
+                # Version skew with 0.9: it would publish the link for all situations, and drop the parts.
+                raise InvalidInput([field_error("/upgrade", "const", "finished")])
         changes |= {target: link for target in decision.targets if links.confirmed.get(target) != link}
     store.add_types(session, added)
     store.save(session, changes, author, clock.now())
@@ -145,9 +152,30 @@ def _require_valid(link: Link, new_types: Sequence[str], known: Collection[str])
         raise InvalidInput([field_error("/new_type", "maxLength", MAX_TYPE_NAME)])
 
 
+def _require_valid_parts(targets: Sequence[Target], link: Link, links: Links) -> None:
+    if link.types or not all(can_be_split(target.name) for target in targets):
+        raise InvalidInput([field_error("/parts", "maxItems", 0)])
+    if not are_valid_parts(link.parts):
+        raise InvalidInput([field_error("/parts", "minItems", 2)])
+    for part in link.parts:
+        _require_valid(part.link, (), links.types.keys())
+
+
+def are_valid_parts(parts: Sequence[Part]) -> bool:
+    """A part's code follows from its name, so names differ. A sheet separates parts and their cells with ; and =."""
+    names = {normalize(part.name) for part in parts}
+    if not 1 < len(names) == len(parts) <= MAX_PARTS or any(len(name) < 2 or set(name) & set(";=") for name in names):
+        return False
+    is_readable = all(len(part.name) <= MAX_PART_NAME and part.name.isprintable() for part in parts)
+    return is_readable and any(part.link.spares_upload for part in parts)
+
+
 def _describe(link: Link | None) -> str:
     if link is None:
         return "taken back"
+    where = f", own in {', '.join(link.own_in) or 'the whole service'}" if link.own_in else ""
+    if link.parts:
+        return " and ".join(f"({_describe(part.link)})" for part in link.parts) + where
     if not link.types:
         return "no link"
-    return f"{' or '.join(link.types)}, holder {link.holder}"
+    return f"{' or '.join(link.types)}, holder {link.holder}{where}"

@@ -5,14 +5,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.questions.form import Holder
+from onehall.contracts.responses.document_links import LinkPart
 from services.cases.catalogue import store as catalogue_store
-from services.cases.catalogue.links.model import Link, Target
+from services.cases.catalogue.links.model import Link, Part, Target
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing.linking import queries
 from services.cases.item_editing.linking.commands import Decision, save_links
 from services.cases.item_editing.linking.rows import Row
+from services.cases.rules.validation import field_error
 
 
 def confirm_links(tx: Transaction, ids: Sequence[str]) -> None:
@@ -21,9 +23,17 @@ def confirm_links(tx: Transaction, ids: Sequence[str]) -> None:
 
 
 def save_link(
-    tx: Transaction, row_id: str, types: Sequence[str], holder: Holder, new_type: str = "", item: str = ""
+    tx: Transaction,
+    row_id: str,
+    types: Sequence[str],
+    holder: Holder,
+    new_type: str = "",
+    item: str = "",
+    own_in: Sequence[str] = (),
+    parts: Sequence[LinkPart] = (),
 ) -> None:
-    """With an `item`, the link is an exception for the services that have its name."""
+    """With an `item`, the link is an exception for the services that have its name. `own_in` has codes of the row's
+    `situations`."""
     (row,) = _lock_rows(tx, [row_id])
     targets = _list_targets(tx, row)
     if item:
@@ -31,7 +41,12 @@ def save_link(
         if item not in names:
             raise NotFound("item", item[:64])
         targets = [Target(row.name, code) for code, name in names.items() if name == names[item]]
-    save_links(tx.session, [Decision(targets, Link(tuple(types), holder), [new_type])], tx.actor.subject)
+    offered = [situation["code"] for situation in row.situations]
+    if not set(own_in) <= set(offered):
+        raise InvalidInput([field_error("/own_in", "enum", offered)])
+    named = tuple(Part(part["name"].strip(), tuple(part["types"]), part["holder"]) for part in parts)
+    link = Link(tuple(types), holder, tuple(code for code in offered if code in own_in), named)
+    save_links(tx.session, [Decision(targets, link, [new_type])], tx.actor.subject)
 
 
 def take_back_link(tx: Transaction, row_id: str) -> None:

@@ -14,14 +14,16 @@ from onehall.contracts.questions import Document
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.links.model import Link, Links, ServiceContext
 from services.cases.catalogue.source.compiler import split_by_region
-from services.cases.catalogue.source.document_compiler import Meaning, find_meaning, in_long_form
+from services.cases.catalogue.source.document_compiler import Meaning, PartMeaning, find_meaning, in_long_form
 from services.cases.catalogue.source.translations import in_all_languages
 
 # most of a source is the guide's prose, which stays in the database
 _SOURCES: Final = text(
     """
     SELECT v.code, to_json(written) AS source,
-        jsonb_path_query_array(content, '$.documents[*] ? (exists(@.holder) || exists(@.is_own_id))') AS typed
+        jsonb_path_query_array(
+            content, '$.documents[*] ? (exists(@.holder) || exists(@.is_own_id) || exists(@.part_of))'
+        ) AS typed
     FROM published_items JOIN item_versions v USING (code, version), json_to_record(source) AS written(
         code json, name json, main_item json, department json, region json, regions json, audience json,
         situations json, documents json
@@ -42,13 +44,19 @@ class Material:
     region: str
     published: Document | None
     """The published document, if it has a holder or counts as the applicant's ID card."""
+    published_parts: tuple[Document, ...] = ()
 
     def is_outdated(self, links: Links) -> bool:
-        compiled = Meaning()
-        if document := self.published:
-            link = Link(document.proofs, document.holder) if document.holder else None
-            compiled = Meaning(link, document.is_own_id, document.own_in)
+        compiled = _read_meaning(self.published) if self.published else Meaning()
+        if self.published_parts:
+            parts = (PartMeaning(part.name["zh-Hans"], _read_meaning(part)) for part in self.published_parts)
+            compiled = Meaning(parts=tuple(parts))
         return compiled != find_meaning(self.name, self.service, links)
+
+
+def _read_meaning(document: Document) -> Meaning:
+    link = Link(document.proofs, document.holder) if document.holder else None
+    return Meaning(link, document.is_own_id, document.own_in, document.is_representative_id)
 
 
 def load_materials(session: Session) -> list[Material]:
@@ -75,6 +83,7 @@ def list_materials(source: Mapping[str, Any], published: Mapping[str, Document])
                 department=source["department"],
                 region=str(source["region"]),
                 published=published.get(code),
+                published_parts=tuple(part for part in published.values() if part.part_of == code),
             )
 
 

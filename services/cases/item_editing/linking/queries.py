@@ -10,7 +10,7 @@ from chassis.db.database import Session
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.document_links import LinkDetail, LinkedService, LinkGroup, LinkList, LinkRow
+from onehall.contracts.responses.document_links import LinkDetail, LinkedService, LinkGroup, LinkList, LinkPart, LinkRow
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Links, normalize
 from services.cases.core.transaction import Transaction
@@ -118,6 +118,8 @@ def _row_view(actor: Actor, row: Row, max_services: int) -> LinkRow:
         "types": list(row.link.types),
         "new_type": row.new_type,
         "holder": row.link.holder,
+        "parts": [LinkPart(name=part.name, types=list(part.types), holder=part.holder) for part in row.link.parts],
+        "situations": row.situations,
         "materials": len(row.materials),
         "services": [LinkedService(code=code, name=name) for name, code in codes.items()][:max_services],
         "service_count": len(codes),

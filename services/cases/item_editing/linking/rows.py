@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 
 from onehall.contracts.questions.form import BUSINESS_LICENCE, ID_CARD
-from onehall.contracts.responses.document_links import LinkState
+from onehall.contracts.responses.document_links import LinkSituation, LinkState
 from services.cases.catalogue.cooperative_yield import sliced
-from services.cases.catalogue.links.model import Link, Links, Target, normalize
+from services.cases.catalogue.links.model import WHOLE_SERVICE, Link, Links, ServiceContext, Target, normalize
 from services.cases.catalogue.links.proposals import Proposal, Proposer
 from services.cases.catalogue.source.document_compiler import short_hash
 from services.cases.item_editing.linking.materials import Material
@@ -54,6 +54,21 @@ class Row:
         return [Target(self.name, item) for item in self.items]
 
     @property
+    def situations(self) -> list[LinkSituation]:
+        """What people can be asked about a row of one service. Whatever it would answer now is ticked."""
+        if not self.is_exception or len({material.service_name for material in self.materials}) > 1:
+            return []
+        found: dict[str, LinkSituation] = {}
+        for material in self.materials:
+            service = material.service
+            own = _list_own_situations(self.name, self.link, service)
+            for code, _ in service.parties:
+                name = service.situation_names.get(code, "")
+                found[code] = LinkSituation(code=code, name=name, is_own=code in own)
+        is_plain = list(found) == [WHOLE_SERVICE] and found[WHOLE_SERVICE]["is_own"] and not self.link.own_in
+        return [] if is_plain else list(found.values())
+
+    @property
     def spared(self) -> list[Material]:
         """The materials that a verified person or company need not upload with this link."""
         if self.link.holder != "applicant" or {ID_CARD, BUSINESS_LICENCE}.isdisjoint(self.link.types):
@@ -64,10 +79,18 @@ class Row:
 
 def list_rows(materials: Iterable[Material], links: Links) -> list[Row]:
     """Return the rows, the most frequent first."""
-    propose = cache(Proposer(links.types.values()).propose)
+    proposer = Proposer(links.types.values())
+
+    @cache
+    def propose(name: str) -> Proposal | None:
+        return proposer.propose(name) or (None if links.is_upgrading else proposer.propose_parts(name))
+
     groups: dict[_Key, list[Material]] = defaultdict(list)
     for material in sliced(materials):
-        groups[_classify(material, links, propose(material.name))].append(material)
+        key = _classify(material, links, propose(material.name))
+        groups[key].append(material)
+        if question := _ask_for_situations(material, key, links):
+            groups[question].append(material)
     rows = [
         Row(short_hash(repr(key)), key.name, key.state, key.link, key.new_type, key.is_exception, group)
         for key, group in groups.items()
@@ -75,14 +98,36 @@ def list_rows(materials: Iterable[Material], links: Links) -> list[Row]:
     return sorted(rows, key=lambda row: (-len(row.materials), row.name, row.id))
 
 
+def _list_own_situations(name: str, link: Link, service: ServiceContext) -> list[str]:
+    """Of a compound material, return those in which every part that may be the filer's is theirs."""
+    links = [(name, link)]
+    if link.parts:
+        links = [(part.name, own) for part, own in service.list_part_links(link) if part.link.may_be_filers]
+    if not links or not all(own.may_be_filers for _, own in links):
+        return []
+    owns = [service.list_own_situations(own_name, own) for own_name, own in links]
+    return [code for code in owns[0] if all(code in codes for codes in owns)]
+
+
+def _ask_for_situations(material: Material, key: _Key, links: Links) -> _Key | None:
+    """Return a second row for a service in which the city's link leaves some situations to uploads."""
+    if key.state != "confirmed" or key.is_exception or links.is_upgrading:
+        return None
+    if not material.service.list_doubtful_situations(key.name, key.link):
+        return None
+    return replace(key, state="unsure", is_exception=True, service_name=material.service_name)
+
+
 def _classify(material: Material, links: Links, proposal: Proposal | None) -> _Key:
     name = normalize(material.name)
     if own := links.confirmed.get(Target(name, material.service.item)):
-        return _Key(name, "confirmed", material.service.limit(name, own), is_exception=True)
+        # situations belong to one service
+        service_name = material.service_name if own.own_in else ""
+        return _Key(name, "confirmed", material.service.limit(name, own), is_exception=True, service_name=service_name)
     general = links.confirmed.get(Target(name))
     if general:
         proposal = Proposal(general)
-    if proposal is None:
+    if proposal is None or (proposal.link.parts and material.service.is_form):
         return _Key(name, "unknown", Link())
     if material.service.needs_own_link(name, proposal.link):
         link = material.service.limit(name, proposal.link)

@@ -52,8 +52,8 @@ class Case:
     `is_for_township` says that it was filed for a township or village. It is false for cases of release 0.5 and older,
     which belong to all officers of the county.
 
-    `is_identified` says that the applicant's own ID card is not needed
-    (`services.cases.documents.prefilling.id_card_waiver`).
+    `is_identified` says that the applicant's own ID card is not needed, and `is_by_representative` that the legal
+    representative's is not (`services.cases.documents.prefilling.id_card_waiver`).
 
     Only items with `step_rules` use these: `step_sequence` is the entry by which the case came to its step, and
     `step_ends_from` the first day on which that may end. `barred_officer` has done the previous step of staff.
@@ -111,6 +111,7 @@ class Case:
     reach: str | None = None
     agents: str | None = None
     is_identified: bool = False
+    is_by_representative: bool = False
     is_for_township: bool = False
     stated_code: str | None = None
     stated_company: str | None = None

@@ -84,8 +84,9 @@ def get_facts(session: Session, company: str) -> CompanyFacts:
     return get_verified_facts(session, company)[0]
 
 
-def get_verified_facts(session: Session, company: str) -> tuple[CompanyFacts, Verification | None]:
-    """Also return how and when the licence was last verified. That is done for each new representative."""
+def get_verified_facts(session: Session, company: str) -> tuple[CompanyFacts, Verification | None, str | None]:
+    """Also return how and when the licence was last verified, which is done for each new representative, and that
+    person's account."""
     proof = (
         select(func.json_build_object("method", _MEMBER.proof, "at", _MEMBER.offered_at))
         .where(_MEMBER.company == company, _MEMBER.proof.is_not(None))
@@ -96,6 +97,7 @@ def get_verified_facts(session: Session, company: str) -> tuple[CompanyFacts, Ve
     is_current = (_MEMBER.company == company, _MEMBER.role == REPRESENTATIVE, _MEMBER.ended_at.is_(None))
     representative = select(person.c.name).where(person.c.subject == _MEMBER.person, *is_current).scalar_subquery()
     found = select(companies, accounts.c.name, representative.label("representative")).join_from(companies, accounts)
+    found = found.add_columns(select(_MEMBER.person).where(*is_current).scalar_subquery().label("person"))
     row = session.execute(found.add_columns(proof.label("verification")).where(_COMPANY.subject == company)).one()
     facts = CompanyFacts(
         name=row.name,
@@ -104,7 +106,7 @@ def get_verified_facts(session: Session, company: str) -> tuple[CompanyFacts, Ve
         representative=row.representative,
         is_deregistered=row.is_deregistered,
     )
-    return facts, row.verification
+    return facts, row.verification, row.person
 
 
 def find_by_code(session: Session, code: str) -> list[str]:

@@ -50,6 +50,7 @@ def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
     (with kind and number), `phone` and `email` are there only if they are confirmed. `postal_address` may be None.
     `language` is the one that the person chose last. For a company, these are the facts of the member who acts,
     also at a counter. Only `postal_address`, `company` and `company_verification` are its own.
+    `is_representative` is there if the member is its legal representative.
 
     `verification` says who has confirmed the person's identity, or is None. `agent` has the name and the verification
     of the guardian, agent or company's member who acts.
@@ -72,7 +73,7 @@ def list_known_facts(tx: Transaction, actors: Sequence[Actor]) -> list[dict[str,
     for actor, subject, agent in zip(actors, subjects, agents, strict=True):
         facts = known.get(subject)
         if facts is not None and actor.is_company:
-            facts = _describe_company(tx, subject, facts, known.get(agent))
+            facts = _describe_company(tx, subject, facts, known.get(agent), agent)
         if facts is not None and agent in known:
             facts = facts | {"agent": Person(name=known[agent]["name"], verification=known[agent]["verification"])}
         results.append(facts)
@@ -96,12 +97,15 @@ def _verification(rows: Sequence[Row[Any]]) -> Verification | None:
 
 
 def _describe_company(
-    tx: Transaction, company: str, own: dict[str, Any], member: dict[str, Any] | None
+    tx: Transaction, company: str, own: dict[str, Any], member: dict[str, Any] | None, agent: str | None
 ) -> dict[str, Any]:
     # the name of the company's account must not pass for a person's
     personal = member or own | {"name": ""}
-    facts, verification = companies.get_verified_facts(tx.session, company)
-    return personal | {"postal_address": own["postal_address"], "company": facts, "company_verification": verification}
+    facts, verification, representative = companies.get_verified_facts(tx.session, company)
+    described = {"postal_address": own["postal_address"], "company": facts, "company_verification": verification}
+    if agent is not None and agent == representative:
+        described["is_representative"] = True
+    return personal | described
 
 
 def _facts(tx: Transaction, rows: Sequence[Row[Any]]) -> dict[str, Any]:

@@ -3,6 +3,7 @@
 import csv
 import json
 import uuid
+from dataclasses import replace
 
 import pytest
 from sqlalchemy import text
@@ -216,3 +217,119 @@ def test_a_link_is_limited_to_the_situations_in_which_it_means_the_applicant(cit
     assert city.run("--confirm-sure")[0] == 0
     assert (city.document("card")["holder"], city.document("card")["own_in"]) == ("applicant", ["own"])
     assert city.call("list_document_links", "confirmed", actor=OPERATOR)["outdated"] == 0
+
+
+IN_PERSON = replace(PERSON, acr=3)
+
+
+def account_for(form, **more):
+    """Return the facts of a verified account with the name and the number in this form."""
+    verification = {"method": "counter", "at": "2026-03-02T09:30:00+00:00"}
+    known = {"name": form.get("full_name", ""), "is_name_confirmed": True, "verification": verification}
+    return known | {"documents": [["id_number", form["id_number"]]] if "id_number" in form else []} | more
+
+
+def edit(city, state, name, form):
+    path = f"/edit?row={city.row(state, name)}"
+    return path, PageForm(city.pages.get(f"/department/document-links{path}").text, form).fields
+
+
+def test_a_confirmed_split_asks_only_for_what_is_left(city):
+    city.publish(guide("home", "住房补贴申领", "夫妻双方身份证"))
+    city.run("--confirm-sure")
+    assert "is_split" not in city.document("home")
+    assert "配偶身份证" in city.pages.get("/department/document-links?tab=unsure").text
+    path, fields = edit(city, "unsure", "夫妻", "parts")
+    for wrong in ({"part-1-name": fields["part-0-name"]}, {"part-0-holder": "other"}, {"part-1-name": "证" * 81}):
+        assert city.post(path, fields | wrong | {"split": "1"}).status_code == 422
+    assert city.post(path, fields | {"split": "1"}).is_redirect
+    assert city.call("list_document_links", "confirmed", actor=OPERATOR)["outdated"] == 0
+
+    spouses = city.document("home", 2)["code"]
+    form = city.example("home")
+    with pytest.raises(InvalidInput) as refused:
+        city.file("home", IN_PERSON, form=form, account=account_for(form), documents=[])
+    assert [fault["pointer"] for fault in refused.value.faults] == [f"/documents/{spouses}"]
+    draft = str(uuid.uuid4())
+    city.call("begin_draft", draft, "home", account_for(form), actor=IN_PERSON)
+    assert city.call("get_draft", draft, actor=IN_PERSON)["documents"]["missing"] == [spouses]
+    clerk = replace(IN_PERSON, client="hall", channel="hall", act="clerk")
+    number = city.file("home", clerk, form=form, account=account_for(form))
+    desk = staff_client(city.replica, "agriculture").get(f"/cases/{number}").text
+    assert "配偶身份证" in desk
+    assert 'value="m-0"' not in desk
+    assert "属于“夫妻双方身份证”" in city.pages.get("/items/home").text
+
+    city.post("", {"take_back": city.row("confirmed", "夫妻")})
+    assert len(city.call("get_item", "home", actor=PERSON)["documents"]) == 1
+
+
+def test_a_sheet_has_parts_and_situations(city, tmp_path):
+    situations = [{"code": "own", "name": "本人申请"}, {"code": "kin", "name": "随子女居住"}]
+    city.publish(guide("flat", "租房补贴申领", "结婚证、户口簿") | {"situations": situations})
+    listed = {entry["names"][0]: entry for entry in json.loads(city.run("--json")[1])}["结婚证、户口簿"]
+    assert (listed["types"], listed["is_sure"]) == ([], False)
+    assert listed["parts"][1] == {"name": "户口簿", "types": ["居民户口簿"], "holder": "applicant"}
+
+    headings, *rows = csv.reader(city.run()[1].lstrip("\ufeff").splitlines())
+    row = dict(zip(headings, next(row for row in rows if row[0] == "结婚证、户口簿"), strict=True))
+    sheet = tmp_path / "links.csv"
+    for own_in, is_saved in (("没有", False), ("随子女居住", True)):
+        answered = row | {"确认": "是", "仅限事项编码": "flat", "属于本人的情形": own_in}
+        sheet.write_text(f"{','.join(answered)}\n{','.join(answered.values())}\n")
+        assert (city.run(str(sheet))[0] == 0) is is_saved
+    assert [city.document("flat", index)["own_in"] for index in (1, 2)] == [["kin"], ["kin"]]
+
+
+def test_a_doubtful_situation_is_asked_about_and_stays_an_upload_until_then(city):
+    situations = [{"code": "own", "name": "本人申请"}, {"code": "visit", "name": "探亲"}]
+    city.publish(guide("trip", "通行签注", "往来台湾通行证") | {"situations": situations})
+    city.run("--confirm-sure")
+    assert city.document("trip")["own_in"] == ["own"]
+    path, fields = edit(city, "unsure", "往来台湾", "link")
+    assert city.post(path, fields | {"own_in": []}).status_code == 422
+    assert city.post(path, fields | {"own_in": ["in-other"]}).status_code == 400
+    assert city.post(path, fields | {"own_in": ["in-own", "in-visit"]}).is_redirect
+    assert (city.document("trip")["holder"], city.document("trip").get("own_in")) == ("applicant", None)
+    assert not city.call("list_document_links", "unsure", "往来台湾", actor=OPERATOR)["groups"]
+
+
+def test_only_the_representative_at_level_3_needs_no_card(city):
+    city.publish(guide("grant", "农机补贴申领", "法定代表人身份证") | {"audience": "organisation"})
+    city.run("--confirm-sure")
+    form = city.example("grant")
+    company = {
+        "name": form["company_name"],
+        "credit_code": form["credit_code"],
+        "address": "",
+        "is_deregistered": False,
+    }
+    managers = account_for(form, company=company | {"representative": form.get("representative", "")})
+    own = managers | {"is_representative": True}
+    present = replace(COMPANY, acr=3)
+    for actor, account in ((COMPANY, own), (present, managers), (present, own | {"verification": None})):
+        with pytest.raises(InvalidInput, match="/documents/m-0"):
+            city.file("grant", actor, form=form, account=account, documents=[])
+
+    draft = str(uuid.uuid4())
+    city.call("begin_draft", draft, "grant", own, actor=present)
+    assert city.call("get_draft", draft, actor=present)["documents"]["missing"] == []
+    assert city.call("get_draft", draft, actor=replace(present, act="colleague"))["documents"]["missing"] == ["m-0"]
+    number = city.file("grant", present, form=form, account=own, documents=[])
+    assert "由法定代表人本人申报" in staff_client(city.replica, "agriculture").get(f"/cases/{number}").text
+
+
+def test_a_bundle_waives_the_card_if_all_its_parts_would(city, tmp_path):
+    city.publish(guide("rod", "垂钓登记", "居民身份证"), guide("hut", "看护房登记", "居民身份证"))
+    path = tmp_path / "lake.yaml"
+    bundle = {"code": "lake", "name": "湖边一件事", "department": "agriculture", "region": "511602", "audience": "any"}
+    path.write_text(json.dumps(bundle | {"summary": "一次办好", "parts": [{"item": "rod"}, {"item": "hut"}]}))
+    with city.database.transaction() as session:
+        report = check_files([path], [item.description for item in cache.load(session).all()])
+    city.apply(publishing.plan_files(city.database, report.files))
+    form = city.example("lake")
+    number = city.file("lake", IN_PERSON, form=form, account=account_for(form), documents=[])
+    assert city.call("list_documents", {"joint": number}, actor=IN_PERSON)["missing"] == []
+    for actor, account in ((PERSON, account_for(form)), (IN_PERSON, account_for(form, name="别人"))):
+        with pytest.raises(InvalidInput, match="/documents/m-0"):
+            city.file("lake", actor, form=form, account=account, documents=[])

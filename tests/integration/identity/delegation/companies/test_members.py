@@ -289,6 +289,8 @@ def test_forms_get_the_facts_of_the_company_and_only_of_the_member_who_acts(driv
     assert online == personal | {"company": at_counter["company"], "agent": agent}
     assert (online["company"]["name"], online["company"]["representative"]) == (NAME, "唐老板")
     assert (at_counter["name"], at_counter["documents"]) == ("", [])
+    acting = Actor(company, "web", "web", act=owner.account.subject, acr=3)
+    assert run(driver, None, prefill_facts.list_known_facts, [acting])[0]["is_representative"]
 
 
 def test_staff_find_a_company_by_code_or_name(driver, owner, company):
