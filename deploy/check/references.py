@@ -22,7 +22,7 @@ NOT_OURS: Final = (
     # of standards and other programs
     *("enquire_link", "message_payload", "message_state", "receipted_message_id", "fpt", "tmap", "up_pro_"),
     *("elements.item", "navigator.", "gateway.envoyproxy.io", "gateway.networking.k8s.io"),
-    *("SSLSocket.", "ru_maxrss", "scmp_arg_cmp", "trio"),
+    *("SSLSocket.", "ru_maxrss", "scmp_arg_cmp", "snsapi_userinfo", "trio"),
     # examples, and names that are made at run time
     *("NNNN_", "a.0.b", "invoices.number", "link1_url", "minio.files.svc", "root.pem"),
     *("gateway/pages/halls/waiting_now", "gateway/pages/halls/templates/waiting_now"),

@@ -11,9 +11,9 @@ from typing import Final
 
 from chassis.util import yaml_files
 from services.cases.catalogue.additions.model import ReadyForm
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.item_result import Effect
 from services.cases.catalogue.links.model import normalize
-from services.cases.catalogue.source.question_compiler import defaults
 
 _DECORATION: Final = re.compile(r"^中华人民共和国|\((?:[省市区县](?:直|本?级)|跨省通办|全省通办)\)$")
 

@@ -149,7 +149,7 @@ class FormIndex:
         """
         read = {} if read is None else read
         with database.transaction() as session:
-            # until then, a replica of the previous release may index the older cases again by its own rules
+            # Version skew with 0.9: until then, its replicas may index the older cases again by its own rules
             is_alone = feature_gates.is_finished(session, VERSION)
         count = 0
         for rule in rules:

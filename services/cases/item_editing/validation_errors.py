@@ -12,11 +12,11 @@ from chassis.util import yaml_files
 from onehall.contracts.responses.item_editing import Problem
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import LANGUAGES
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.links.model import NO_LINKS, Links
 from services.cases.catalogue.source import file_validation
 from services.cases.catalogue.source.compiler import Description, Source, split_by_region
 from services.cases.catalogue.source.file_reader import ItemFile, path_in_source
-from services.cases.catalogue.source.question_compiler import defaults
 from services.cases.catalogue.source.translations import in_all_languages
 from services.cases.catalogue.validation.automatic_rules import NEVER_APPROVES
 from services.cases.catalogue.validation.error_messages import Message, localize, pick
@@ -26,7 +26,7 @@ from services.cases.catalogue.validation.step_warnings import ALWAYS_LATE
 from services.cases.catalogue.validation.unprovided_documents import UNPROVIDED
 
 _REFUSED: Final = (UNPROVIDED, ALWAYS_LATE, RULE_MISSING, *NEVER_APPROVES)
-"""The review refuses these. For files they stay warnings, because earlier releases published such files."""
+"""The review refuses these. For files they stay warnings, because release 0.9 published such files."""
 _NAMING: Final = ("field", "name", "document", "part", "need", "other", "path", "pointer")
 """The arguments of messages that have codes in them."""
 

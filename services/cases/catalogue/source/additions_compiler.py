@@ -14,12 +14,13 @@ from onehall.contracts.questions.conditional_documents import QUESTION as SITUAT
 from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, Source
 from services.cases.catalogue.additions.model import ADDED_PHOTO, NO_ADDITIONS, Additions, ReadyForm
 from services.cases.catalogue.document_kinds import shipped_types
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.links.model import Links
 from services.cases.catalogue.no_situation import EXPLANATION, NO_SITUATION_CODE, lacks_no_situation
 from services.cases.catalogue.record_rules import TYPE_PREFIX
 from services.cases.catalogue.source.document_compiler import in_long_form
 from services.cases.catalogue.source.paper_form_compiler import MergedForms, find_refusal, list_situations
-from services.cases.catalogue.source.question_compiler import STATED_FACTS, defaults, list_holder, list_sections
+from services.cases.catalogue.source.question_compiler import STATED_FACTS, list_holder, list_sections
 from services.cases.catalogue.source.shorthands import Questions, expand
 from services.cases.rules.online_forms import ADDED
 

@@ -13,6 +13,7 @@ from typing import Any, Final
 from chassis.domain import department_codes
 from services.cases.catalogue.additions.model import NO_ADDITIONS
 from services.cases.catalogue.in_memory import LANGUAGES
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.links.model import NO_LINKS, Links
 from services.cases.catalogue.source.additions_compiler import merge_additions, takes_additions
@@ -23,13 +24,7 @@ from services.cases.catalogue.source.licence_question import add_licence_questio
 from services.cases.catalogue.source.merge_patch import merge_patch, restore_spelling
 from services.cases.catalogue.source.paper_form_compiler import MergedForms, merge_forms
 from services.cases.catalogue.source.payment_rule_compiler import add_payment_rule
-from services.cases.catalogue.source.question_compiler import (
-    STATED_FACTS,
-    compile_form,
-    compile_questions,
-    defaults,
-    list_holder,
-)
+from services.cases.catalogue.source.question_compiler import STATED_FACTS, compile_form, compile_questions, list_holder
 from services.cases.catalogue.source.result_links import takes_family, waive_own_result, with_family
 from services.cases.catalogue.source.step_compiler import compile_steps, is_plain
 from services.cases.catalogue.source.translations import in_all_languages, translated, with_all_languages

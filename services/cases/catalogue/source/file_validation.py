@@ -24,12 +24,13 @@ from onehall.contracts.responses.item_bundles import MIN_PARTS
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import WITHDRAWN
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.links.model import NO_LINKS, Links
 from services.cases.catalogue.source import bundle_updates, compiler, file_reader, joint_proposal
 from services.cases.catalogue.source.compiler import Description, Source
 from services.cases.catalogue.source.file_reader import ItemFile
 from services.cases.catalogue.source.merge_patch import merge_patch
-from services.cases.catalogue.source.question_compiler import KEYWORDS, defaults
+from services.cases.catalogue.source.question_compiler import KEYWORDS
 from services.cases.catalogue.source.question_validation import errors_of_questions
 from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.step_compiler import FIRST_OWN, is_plain

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from services.cases.catalogue.source.question_compiler import defaults
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.source.step_compiler import Step
 
 _VISIT: Final = "visit-in-person"

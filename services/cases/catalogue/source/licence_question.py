@@ -8,9 +8,10 @@ from typing import Any
 from onehall.contracts.questions import Form
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.questions.held_licence import PAPER, QUESTION
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.item_result import ACTS_ON_HELD, ItemResult
 from services.cases.catalogue.licence_change import HELD_NUMBER, WHAT_CHANGES, is_reissue
-from services.cases.catalogue.source.question_compiler import compile_questions, defaults
+from services.cases.catalogue.source.question_compiler import compile_questions
 from services.cases.catalogue.source.translations import in_all_languages
 
 

@@ -28,11 +28,12 @@ from services.cases.catalogue.applicant_facts import (
     PHONE,
     SOMEBODY_ELSE,
 )
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.links.model import normalize
 from services.cases.catalogue.paper_forms.layout_store import RenamedLayout
 from services.cases.catalogue.paper_forms.model import CheckedForm, ItemForms, Sections
 from services.cases.catalogue.source.document_compiler import in_long_form, short_hash
-from services.cases.catalogue.source.question_compiler import defaults, list_sections
+from services.cases.catalogue.source.question_compiler import list_sections
 from services.cases.catalogue.source.shorthands import Questions, expand, labels_of
 from services.cases.catalogue.source.translations import translated
 

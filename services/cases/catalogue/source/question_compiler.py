@@ -4,17 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
-from functools import cache
-from pathlib import Path
 from typing import Any, Final
 
 from chassis.domain import shared_option_lists
 from chassis.domain.builtin_option_lists import ETHNIC_GROUPS
 from chassis.domain.question_kinds import KINDS, OPERATIONS, REPLACED_BY, QuestionKind, get_kind
-from chassis.util import yaml_files
 from onehall.contracts.questions import DEFAULT_ROWS, Form, conditional_documents, decimals
 from onehall.contracts.questions.company import company_answers
 from onehall.contracts.questions.conditions import ANY_OF, Condition
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.question_meaning import REWORDED
 from services.cases.catalogue.result_fields import NUMBER
 from services.cases.catalogue.source.shorthands import Questions, expand, kind_of, labels_of
@@ -41,12 +39,6 @@ STATED_FACTS: Final = "stated_facts"
 """The key under which a family adds the standard questions that its licence states to a source. Nobody writes it."""
 _FUTURE_YEAR: Final = "2099"
 _TEN_THOUSAND_YUAN: Final = {"zh-Hans": "万元", "en": "× 10,000 yuan"}
-
-
-@cache
-def defaults() -> dict[str, Any]:
-    found: dict[str, Any] = yaml_files.read_shipped(Path(__file__).with_name("defaults.yaml"))
-    return found
 
 
 def compile_form(

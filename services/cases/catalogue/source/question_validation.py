@@ -8,7 +8,8 @@ from typing import Any, Final
 from chassis.domain import shared_option_lists
 from chassis.domain.question_kinds import KINDS, OPERATIONS
 from onehall.contracts.questions import conditional_documents
-from services.cases.catalogue.source.question_compiler import applicant_questions, defaults
+from services.cases.catalogue.item_defaults import defaults
+from services.cases.catalogue.source.question_compiler import applicant_questions
 from services.cases.catalogue.source.shorthands import expand, kind_of
 from services.cases.catalogue.validation.error_messages import localize
 from services.cases.catalogue.validation.schema_errors import Keys, Violation

@@ -10,12 +10,13 @@ from chassis.domain.responses.families import WITHOUT_APPROVAL
 from onehall.contracts.questions.company import COMPANY_ANSWERS, company_answers
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.document_kinds import DocumentType, may_be_printed, shipped_types
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.item_result import GIVES_DOCUMENT, ItemResult
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Links, ResultLink
 from services.cases.catalogue.result_fields import LICENCE_NUMBER, UNIQUE, VALID_UNTIL
 from services.cases.catalogue.result_titles import ANSWER_TITLE, choose_receipt_title
 from services.cases.catalogue.source.document_compiler import in_long_form
-from services.cases.catalogue.source.question_compiler import STATED_FACTS, defaults
+from services.cases.catalogue.source.question_compiler import STATED_FACTS
 
 _PERSON: Final = ("full_name", "id_document", "id_number")
 

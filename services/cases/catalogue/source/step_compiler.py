@@ -6,7 +6,8 @@ import hashlib
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from services.cases.catalogue.source.question_compiler import compile_condition, compile_questions, defaults
+from services.cases.catalogue.item_defaults import defaults
+from services.cases.catalogue.source.question_compiler import compile_condition, compile_questions
 from services.cases.catalogue.source.translations import in_all_languages
 
 Step = dict[str, Any]

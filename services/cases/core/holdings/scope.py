@@ -106,7 +106,7 @@ def _list_same_benefit(catalogue: Catalogue, items: Iterable[ServiceItem]) -> li
 
 
 def _list_same_death_benefit(catalogue: Catalogue, items: Iterable[ServiceItem]) -> list[ServiceItem]:
-    """Items of earlier releases name no `benefit`. Theirs is the same if they give the same result for a death."""
+    """Items up to release 0.9 name no `benefit`. Theirs is the same if they give the same result for a death."""
     results = {_name_death_benefit(item) for item in items} - {None}
     if not results:
         return []

@@ -13,10 +13,10 @@ from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions.conditions import ANY_OF
 from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Problem, Source
 from services.cases.catalogue.errors import ItemError
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.paper_forms.layout_store import hash_layout
 from services.cases.catalogue.paper_forms.model import CheckedForm, Sections
 from services.cases.catalogue.source.paper_form_compiler import count_questions
-from services.cases.catalogue.source.question_compiler import defaults
 from services.cases.catalogue.source.shorthands import Questions, expand
 from services.cases.catalogue.validation.error_messages import Message, localize
 from services.cases.item_editing import validation_errors

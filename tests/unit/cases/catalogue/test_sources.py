@@ -9,9 +9,9 @@ import yaml
 
 from chassis.domain.question_kinds import KINDS
 from services.cases.catalogue import yaml_loader
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.source.file_validation import check_files
-from services.cases.catalogue.source.question_compiler import defaults
 from services.cases.core.duplicate_claims.domain import counted_in
 from services.cases.rules import validation
 from tests.support.repository import ROOT
