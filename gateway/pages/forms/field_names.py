@@ -35,7 +35,7 @@ CONTROLS: Final = _names("""
 IDS: Final = _names("""
     absent answer application asked begun camera choice consent consents content correction declarations declare
     declaring device document documents fetchable file hindrance hindrances idle kept own papers part photo proposals
-    question register remind repeats reply send told unsent
+    question record register remind repeats reply send told unsent withholding
 """)
 """The ids on pages with questions. `part` is here because its second choice would have the id `part-2`."""
 
