@@ -109,7 +109,7 @@ def _find_number(evidence: Evidence, content: Content, view: Mapping[str, Any]) 
     holder = content.keys.get(ID_NUMBER) or content.asked_by or ""
     # a fact, such as a number plate, is not the document's number
     for name, value in sorted(view["fields"].items(), key=lambda entry: entry[0] != NUMBER):
-        if name.endswith("_number") and not name.endswith(ID_NUMBER) and value and value != holder:
+        if name.endswith(("_number", "account")) and not name.endswith(ID_NUMBER) and value and value != holder:
             return str(value)
     if "record" in view:
         return str(view["record"]["document_number"])
