@@ -281,6 +281,26 @@ def test_what_was_erased_can_be_requested_after_an_earlier_correction(desk):
     with pytest.raises(CorrectionAlreadyRequested):
         desk.act(number, "request_correction", missing=[{"field": "other_phone"}])
     desk.act(number, "request_correction", missing=erased)
+    assert desk.call("get_case_file", number, actor=desk.citizen)["for_whom_question"]
+    for_whom = {"relation": "child", "person": {"name": child[0], "id_number": child[1]}}
+    desk.act(number, "correct", desk.citizen, form=desk.form | desk.answers, for_whom=for_whom)
+    desk.act(number, "approve")
+
+
+def test_a_revoked_licence_that_was_erased_is_granted_again_after_a_correction(desk):
+    desk.become("郑十一")
+    number = desk.apply_with_stranger("stall")
+    assert desk.approve(number, granted_line="不得占用赵六的摊位") == {}
+    revoke(desk, number)
+    desk.erase_all(number)
+    reopen(desk, number)
+    desk.act(number, "request_correction", missing=[{"field": "place"}])
+    desk.act(number, "correct", desk.citizen, form=desk.form | desk.answers | {"place": "北街5号"})
+    digest = desk.draft(number)["digest"]
+    with pytest.raises(InvalidInput, match="erasedValue"):
+        desk.act(number, "approve", result={"digest": digest})
+    desk.act(number, "approve", result={"digest": digest, "granted_line": "不得占道"})
+    assert ERASED not in str(desk.printed(number))
 
 
 def test_verify_names_no_erased_holder(desk):
