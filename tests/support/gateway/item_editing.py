@@ -30,13 +30,9 @@ class ReplicaRpc(FakeRpc):
 
 
 def staff_client(
-    replica: Replica,
-    department: str,
-    roles: tuple[str, ...] = ("officer", "editor"),
-    subject: str = "sub-1",
-    **claims: Any,
+    replica: Replica, department: str, roles: tuple[str, ...] = ("officer", "editor"), subject: str = "sub-1"
 ) -> GatewayClient:
-    session = web_session(roles=list(roles), department=department, sub=subject, **claims)
+    session = web_session(roles=list(roles), department=department, sub=subject)
     client = make_gateway_client(
         ReplicaRpc(replica, {"identity.get_web_session": session, "rating.get_work_counts": {}})
     )

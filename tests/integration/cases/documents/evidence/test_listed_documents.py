@@ -12,6 +12,7 @@ import pytest
 from chassis.db import job_scheduler
 from chassis.util import clock
 from cli.local.fakes.population_registry import Register
+from gateway.pages.filing import document_offers
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.release import VERSION
@@ -30,7 +31,9 @@ from tests.support.cases.transactions import transaction
 from tests.support.factories.companies import new_credit_code
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.gateway.item_editing import staff_client
+from tests.support.gateway.channels import session_of
+from tests.support.gateway.fakes import make_gateway_client, make_token
+from tests.support.gateway.item_editing import HEADERS, PageForm, ReplicaRpc, staff_client
 
 DEED = "cn-property-certificate"
 OWN_TYPE = "pond-licence"
@@ -345,25 +348,77 @@ def test_the_services_own_licence_of_a_citys_type_is_fetched_if_it_is_on_paper(c
     assert "示例范围1" in staff_client(city.replica, "agriculture").get(f"/cases/{number}").text
 
 
-def test_the_page_says_what_is_asked_then_lets_pick_and_sums_up(city):
+def open_pages(city, person, channel):
+    claims = {"sub": person.subject, "acr": "3"}
+    token = make_token(client_id="hall", channel="hall", act={"sub": "carol"}, checks=["id-number"], **claims)
+    answers = {
+        "identity.get_web_session": session_of(channel, **claims) | {"subject": person.subject},
+        "identity.get_visit": {"access_token": token, "name": "陈*", "ends_at": "2099-01-01T00:00:00+00:00"},
+        "identity.get_known_facts": person.account,
+    }
+    if channel == "app":
+        answers["identity.get_web_session"] |= {
+            "client": "app-pages",
+            "access_token": make_token(client_id="app-pages", channel="app", **claims),
+        }
+    client = make_gateway_client(ReplicaRpc(city.replica, answers))
+    client.cookies.set(f"onehall_{channel}", "s-1")
+    return client
+
+
+@pytest.mark.parametrize(
+    ("channel", "path"),
+    [
+        ("web", "/drafts/{}/check"),
+        ("app", "/app/drafts/{}/check"),
+        ("kiosk", "/kiosk/drafts/{}/check"),
+        ("visit", "/hall/visit/drafts/{}/form"),
+    ],
+)
+def test_the_page_says_what_is_asked_then_lets_pick_and_sums_up(city, monkeypatch, channel, path):
+    monkeypatch.setattr(document_offers, "POLL_DELAYS", ())
     ann = Applicant(city, "both", acr=3)
-    pages = staff_client(city.replica, None, (), ann.subject, acr="3")
+    pages, url = open_pages(city, ann, channel), path.format(ann.draft)
 
     def read_page():
-        page = pages.get(f"/drafts/{ann.draft}/check").text
+        page = pages.get(url).raise_for_status().text
         return page, re.findall('value="(m-0:[^"]+)"', page)
+
+    def press(value):
+        fields = PageForm(read_page()[0], "application").fields | {"_offer": value}
+        assert pages.post(url, data=fields, headers=HEADERS).status_code in (200, 303)
 
     page, buttons = read_page()
     assert "2 项材料，2 项可替您调取" in page
     assert "查询名下全部“不动产权证书”" in page
-    ann.choose(dict(pair.split(":") for pair in buttons[0].split()))
+    press(buttons[0])
     city.ask_library()
     page, buttons = read_page()
     assert all(text in page for text in ("已调取，请选一份", HOME, OTHER_HOME, "准驾车型"))
     assert buttons[:3] == ["m-0:listed.1.1", "m-0:listed.1.2", "m-0:upload"]
-    ann.choose({"m-0": "listed.1.2"})
+    press("m-0:listed.1.2")
     page, _ = read_page()
     assert ("2 项免交，材料已齐" in page, HOME in page, OTHER_HOME in page) == (True, False, True)
-    ann.choose({"m-0": "upload"})
-    ann.choose({"m-1": "upload"})
-    assert "2 项材料，2 项可替您调取" in read_page()[0]
+
+    press("m-0:upload")
+    monkeypatch.setattr(city.library, "find_list", lambda kind, keys: (404, {"result": "not-found"}, {}))
+    press(f"m-0:register.{DEED}")
+    city.ask_library()
+    page, _ = read_page()
+    assert all(text in page for text in ("1 项免交，还差 1 项", "没有查到这份材料"))
+
+
+def test_an_api_client_with_the_scope_picks(city):
+    ann = Applicant(city, "home", acr=3)
+    api = make_gateway_client(ReplicaRpc(city.replica, {"identity.get_known_facts": ann.account}))
+    token = make_token(sub=ann.subject, acr="3", client_id="wallet", scope="openid cases records")
+
+    def choose(choice):
+        body, headers = {"documents": {"m-0": choice}}, {"Authorization": f"Bearer {token}"}
+        return api.post(f"/api/v1/drafts/{ann.draft}/evidence", json=body, headers=headers).raise_for_status().json()
+
+    assert choose(None)["offers"][0]["choices"][0]["gives_list"]
+    city.ask_library()
+    (offer,) = choose(None)["offers"]
+    assert (offer["is_settled"], offer["evidence"]["status"]) == (False, "provided")
+    assert choose(offer["choices"][0]["id"])["missing"] == []
