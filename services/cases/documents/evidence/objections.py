@@ -72,8 +72,11 @@ def share(tx: Transaction, joint: str, evidence_id: str) -> None:
     """Give the objection to the other parts of a joint case that have a copy of the same response."""
     copies = store.list_of_joint(tx.session, tx.ciphers.evidence, joint)
     disputed, content = next(found for found in copies if found[0].id == evidence_id)
-    for other, _ in copies:
-        if content.objection and other.id != evidence_id and domain.root_of(other) == domain.root_of(disputed):
+    for other, its_content in copies:
+        # parts that name a document differently fetch it separately
+        is_equal = bool(content.fields) and (other.paper, its_content.fields) == (disputed.paper, content.fields)
+        is_copy = is_equal or domain.root_of(other) == domain.root_of(disputed)
+        if content.objection and is_copy and other.id != evidence_id:
             store.save_objection(tx.session, tx.ciphers.evidence, other.id, content.objection)
 
 

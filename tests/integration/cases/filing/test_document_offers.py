@@ -313,6 +313,10 @@ def test_each_part_of_a_bundle_gets_its_documents(city, tmp_path):
     parts = ann.call("get_joint_case", ann.file("submit_joint_draft"))["parts"]
     assert [ann.statuses(part["number"]) for part in parts] == [["used"], ["used", "used"]]
 
+    ann.call("object_to_evidence", {"number": parts[0]["number"]}, "m-0", [], "卡号不对")
+    disputed = [(own["item"], own["document"]) for own in ann.call("list_own_objections")]
+    assert sorted(disputed) == [("aid", "m-1"), ("card", "m-0")]
+
 
 def test_an_earlier_file_fits_by_type_and_holder_without_a_confirmed_link(city):
     guides = [

@@ -30,7 +30,7 @@ from services.cases.core.texts import store as text_store
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.evidence import form_comparison
 from services.cases.documents.evidence import store as evidence
-from services.cases.documents.evidence.domain import Content, Evidence
+from services.cases.documents.evidence.domain import Content, Evidence, Objection
 from services.cases.documents.evidence_sources import store as registries
 from services.cases.documents.evidence_sources.domain import ClaimedQuestion, Registry
 from services.cases.documents.notices import store as notices
@@ -329,6 +329,8 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(request
         fetched = Evidence(str(uuid.uuid4()), result, "d", "p", "department", "d", "a", "i", answered_at=NOW)
         evidence.insert(session, fetched)
         evidence.save_content(session, cipher_for(encryption.EVIDENCE, COOKIE_KEY), fetched.id, Content())
+        objection = Objection([], "so", NOW.isoformat())
+        evidence.save_objection(session, cipher_for(encryption.EVIDENCE, COOKIE_KEY), fetched.id, objection)
         registry = Registry(owner, owner, False, "https://r.example", "us", ("household-register",))
         registries.save_registry(session, registry, NOW)
         question = ClaimedQuestion(

@@ -18,6 +18,7 @@ from services.cases.documents.evidence import consent, fetchable_documents, quer
 from services.cases.documents.evidence.requests_without_agreement import release_uncovered
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import objections
 from tests.support.cases.driver import NOW
 from tests.support.cases.shared_evidence import (
     CARD,
@@ -78,6 +79,17 @@ def test_the_source_is_asked_once_and_accepted_evidence_is_shared_by_all_parts(b
         "a part that begins later has the answer at once"
     )
     assert birth.request_events() == ["requested"]
+
+
+def test_an_objection_reaches_every_part_also_one_that_begins_later(birth):
+    birth.file()
+    birth.answer()
+    birth.decide(INSURANCE, "use")
+    with birth.database.transaction() as session:
+        tx = transaction(session, birth.citizen, catalogue=CATALOGUE, now=NOW)
+        objections.object_to_evidence(tx, {"number": birth.numbers()[INSURANCE]}, DOCUMENT, ["child_name"], "陈安")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
+    assert [birth.seen(item, OFFICERS[item])["objection"]["note"] for item in PARTS] == ["陈安"] * 3
 
 
 def test_the_source_sees_one_request_for_all_parts(birth):

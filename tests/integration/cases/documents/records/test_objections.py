@@ -99,6 +99,14 @@ def test_an_objection_ends_with_its_draft(person):
     assert person.call("list_own_objections") == []
 
 
+def test_the_applicant_can_still_upload_a_document_that_they_dispute_after_the_filing(person):
+    number = person.submit(person.fetch())
+    dispute(person, {"number": number})
+    person.upload({"number": number}, "m-1")
+    asked = person.call("list_documents", {"number": number}, actor=SUPERVISOR)["asked"]
+    assert {document["code"] for document in asked if document["files"]} == {"m-0", "m-1"}
+
+
 def test_the_officer_can_request_a_disputed_document(person):
     number = person.submit(person.fetch())
     request = {"note": "请上传缴存证明", "missing": [{"document": "m-1"}]}
