@@ -11,6 +11,7 @@ from sqlalchemy import func, insert, select, update
 
 from chassis.db.database import Session
 from chassis.domain.name_comparison import is_same_name
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.messaging import outbox
 from onehall.contracts import access, typed
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
@@ -81,6 +82,8 @@ def begin_check(tx: Transaction, entered: str | None, name: str | None = None) -
     one as long as theirs is not confirmed. The same is true of the `name`. Raise `InvalidInput` with everything that is
     wrong, or `TooManyAttempts`.
     """
+    # whoever holds the phone could confirm their own name and number for this account
+    require_usual_sign_in(tx.actor)
     account = require_person(tx)
     name = account.name if name is None else typed.text(name)
     errors = name_errors(name) if name != account.name else []

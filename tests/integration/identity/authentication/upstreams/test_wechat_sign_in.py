@@ -28,7 +28,7 @@ from services.identity.diagnostics.external_logins import find_other_wechat_acco
 from services.identity.login import upstream_accounts
 from services.identity.oauth.delegation import MANDATE_TOKEN
 from services.identity.people.account_recovery import dispute_change
-from services.identity.people.persons import contact_change
+from services.identity.people.persons import assurance_levels, contact_change
 from services.identity.people.persons.personal_data_export import get_personal_data
 from services.identity.people.persons.security_overview import get_security
 from tests.support.identity.external_login import remove
@@ -198,9 +198,10 @@ def test_it_connects_its_own_chat_and_no_other(driver, person):
         (members.end, ("id",)),
         (postal_addresses.set_address, ({},)),
         (get_personal_data, ()),
+        (assurance_levels.begin_check, ("11010519491231002X", "李四")),
     ],
 )
-def test_mandates_letters_and_the_data_export_need_the_usual_sign_in(driver, command, arguments):
+def test_mandates_letters_the_name_and_the_data_export_need_the_usual_sign_in(driver, command, arguments):
     driver.account = driver.register()
     with pytest.raises(SignInTooOld):
         call(driver, command, *arguments, actor=replace(driver.actor, is_silent=True, acr=2))
