@@ -37,6 +37,7 @@ _ADD_ANSWER = text(
     ON CONFLICT DO NOTHING RETURNING id
     """
 )
+_ANSWER_SINCE = text("SELECT 1 FROM deliveries WHERE recipient = :recipient AND event = :event AND created_at >= :at")
 
 
 def find_invitation(
@@ -57,7 +58,12 @@ def answer_reply(
     """Tell a person that their reply was not counted. Each invitation allows one such answer, so that an automatic
     reply starts no loop. A digit may be meant for an earlier invitation, so it can use that one's answer."""
     limit = _MAX_EARLIER if is_digit else 1
-    for invitation in _list_invitations(session, actor, recipient, provider, replied_at, days, limit=limit):
+    invitations = _list_invitations(session, actor, recipient, provider, replied_at, days, limit=limit)
+    since = {"recipient": recipient, "event": REPLY_NOT_COUNTED, "at": datetime.fromisoformat(replied_at)}
+    if session.execute(_ANSWER_SINCE, since).first() is not None:
+        # the provider has posted the reply again
+        return
+    for invitation in invitations:
         answer = {
             "event_id": str(uuid.uuid5(uuid.UUID(invitation.id), REPLY_NOT_COUNTED)),
             "event": REPLY_NOT_COUNTED,

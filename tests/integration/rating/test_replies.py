@@ -56,10 +56,11 @@ def invite(notify_database):
         with notify_database.transaction() as session:
             return find_invitation(session, actor, person, provider, (now - replied).isoformat(), days=7)
 
-    def answer(is_digit=False):
+    def answer(is_digit=False, later=timedelta()):
         """Return the cases about which the person has been answered."""
+        replied_at = (now + later).isoformat()
         with notify_database.transaction() as session:
-            answer_reply(session, API_CLIENT, person, "smpp", now.isoformat(), days=7, is_digit=is_digit)
+            answer_reply(session, API_CLIENT, person, "smpp", replied_at, days=7, is_digit=is_digit)
             answers = "SELECT number FROM deliveries WHERE recipient = :person AND event LIKE '%not-counted'"
             return sorted(session.execute(text(answers), {"person": person}).scalars())
 
@@ -89,5 +90,13 @@ def test_each_invitation_allows_one_answer(invite):
     assert answer() == []
     add("first", timedelta(hours=2))
     add("second", timedelta(hours=1))
-    assert [answer(), answer()] == [["second"], ["second"]]
-    assert [answer(is_digit=True), answer(is_digit=True)] == [["first", "second"], ["first", "second"]]
+    later = timedelta(hours=1)
+    assert [answer(), answer(later=later)] == [["second"], ["second"]]
+    assert [answer(True, later), answer(True, 2 * later)] == [["first", "second"], ["first", "second"]]
+
+
+def test_a_reply_that_the_provider_posts_again_is_answered_once(invite):
+    add, _, answer = invite
+    add("first", timedelta(hours=2))
+    add("second", timedelta(hours=1))
+    assert [answer(is_digit=True), answer(is_digit=True)] == [["second"], ["second"]]
