@@ -61,7 +61,7 @@ async def rate_or_answer(rpc: Rpc, reply: Reply) -> None:
     if scored is not None and await _rate_last_case(rpc, subject, reply, scored) == RATED:
         return
     # a further digit may correct the first one, or be meant for an earlier case. Only the person knows
-    is_digit = scored is not None and scored.comment is None and any(each.isdigit() for each in reply.text)
+    is_digit = scored is not None and scored.comment is None and any(each.isnumeric() for each in reply.text)
     await rpc.by(_PLATFORM).call(notify.answer_reply, subject, reply.provider, reply.timestamp, is_digit)
 
 

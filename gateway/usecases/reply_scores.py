@@ -14,7 +14,7 @@ from typing import Final
 from gateway.web.input_limits import MAX_COMMENT
 
 _NEUTRAL: Final = 3
-_PUNCTUATION: Final = " \t\r\n.,!;:~。、"
+_PUNCTUATION: Final = " \t\r\n.,!;:~。、\u3000．，！；：～"
 
 _SCORE_OF_LABEL: Final = {
     "非常满意": 5,
@@ -30,8 +30,15 @@ _SCORE_OF_LABEL: Final = {
 }
 _TO_SIMPLIFIED: Final = str.maketrans("滿謝讚爛個號週時鐘點樓訂", "满谢赞烂个号周时钟点楼订")
 
-_SCORED: Final = re.compile(
-    r"(?P<digit>[1-5])\s*(?P<points>分(?!钟)|星(?!期)|stars?\b|points?\b)?(?P<words>.*)", re.DOTALL
+_TO_DIGITS: Final = str.maketrans("一二三四五", "12345")
+
+_SCORE: Final = re.compile(
+    r"""
+    (回[复覆復]\W*)?  # people copy it from the invitation
+    (?P<digit>[1-5１-５]|[一二三四五](?=[分星]|\W*$))  # not the 一 of 一般, or of a list
+    \s*(?P<unit>分(?![钟鐘])|星(?!期)|stars?\b|points?\b)?
+    """,
+    re.VERBOSE | re.IGNORECASE,
 )
 _COUNTED: Final = re.compile(
     r"[.:/~-]?\d|[天个号日月年周次点楼位人件遍趟元块]|小时|分钟|星期|(day|week|month|hour|minute|time)s?\b"
@@ -41,10 +48,13 @@ _NEXT_OF_LIST: Final = re.compile(r"(?<!\d)2\s*[.、,)]")
 
 _DISSATISFIED: Final = re.compile(r"不.?满意?|dissatisfied|not (very )?satisfied")
 _BLAME: Final = re.compile(
-    r"[不没].?[好快行]|差(?!不多)|慢|糟|烂|投诉|not (very )?good|\b(bad|poor|slow|rude|terrible)\b"
+    r"[不没].?[好快行]|差(?!不多)|慢|糟|烂|投诉|👎|not (very )?good|\b(bad|poor|slow|rude|terrible)\b"
 )
 _PRAISE: Final = re.compile(
-    r"满意|不错|[很挺真]好|^好|[很挺真]快|谢|赞|棒|\b(satisfied|good|great|excellent|thanks?)\b"
+    r"满意|不错|(很|挺|真|非常)[好快]|^好|谢|赞|棒|👍|\b(satisfied|good|great|excellent|thanks?)\b"
+)
+_VERDICT: Final = re.compile(
+    rf"(非常|很|太)?({_DISSATISFIED.pattern}|{_BLAME.pattern}|{_PRAISE.pattern})|基本满意|一般|还行"
 )
 
 _OPT_OUTS: Final = ("td", "t", "n", "r", "qx", "0000", "stop", "unsubscribe")
@@ -58,22 +68,24 @@ class ScoredReply:
 
 def read_score(text: str) -> ScoredReply | None:
     """Read a reply such as `5`, `２分。`, `不满意` or `1分，态度太差`. Return None if it has no certain score."""
-    plain = _normalize(text)
-    if plain in _SCORE_OF_LABEL:
-        return ScoredReply(_SCORE_OF_LABEL[plain])
-    found = _SCORED.fullmatch(plain)
+    if label_score := _SCORE_OF_LABEL.get(_normalize(text)):
+        return ScoredReply(label_score)
+    typed = _make_storable(text).lstrip(_PUNCTUATION)
+    found = _SCORE.match(typed)
     if found is None:
         return None
-    score = int(found["digit"])
-    if not found["words"]:
+    score = int(found["digit"].translate(_TO_DIGITS))
+    rest = typed[found.end() :]
+    words = _normalize(rest)
+    if not words:
         return ScoredReply(score)
-    if not found["points"] and _is_another_number(found["words"]):
+    is_joined = found[0][-1].isalnum() and rest[0].isalnum()
+    if not found["unit"] and _is_another_number(_fold(rest), is_joined=is_joined):
         return None
     # 分 may begin a word, as in 1分钱没花, so it is a unit only if a break follows
-    has_points = bool(found["points"]) and not found["words"][0].isalnum()
-    if not _do_words_agree(score, found["words"].strip(_PUNCTUATION), has_points=has_points):
+    if not _do_words_agree(score, words, has_unit=bool(found["unit"]) and not is_joined):
         return None
-    return ScoredReply(score, _as_comment(text))
+    return ScoredReply(score, rest.lstrip(_PUNCTUATION).rstrip())
 
 
 def is_opt_out(text: str) -> bool:
@@ -83,27 +95,35 @@ def is_opt_out(text: str) -> bool:
 
 
 def _normalize(text: str) -> str:
-    return unicodedata.normalize("NFKC", text[:MAX_COMMENT]).translate(_TO_SIMPLIFIED).lower().strip(_PUNCTUATION)
+    return _fold(text).strip(_PUNCTUATION)
 
 
-def _is_another_number(words: str) -> bool:
+def _fold(text: str) -> str:
+    return unicodedata.normalize("NFKC", text[:MAX_COMMENT]).translate(_TO_SIMPLIFIED).lower()
+
+
+def _is_another_number(words: str, *, is_joined: bool) -> bool:
     """Whether the digit before these words is a quantity, or numbers the first point of a list."""
+    if is_joined and not _VERDICT.match(words):
+        # any word may be what the digit counts, as in 5岁 and 2张
+        return True
     return bool(_COUNTED.match(words) or _NEXT_OF_LIST.search(words))
 
 
-def _do_words_agree(score: int, words: str, *, has_points: bool) -> bool:
+def _do_words_agree(score: int, words: str, *, has_unit: bool) -> bool:
     """After `1分，`, words agree unless they say the opposite. Otherwise they must say the same."""
     is_dissatisfied = bool(_DISSATISFIED.search(words))
+    if score == _NEUTRAL:
+        is_neutral = words.startswith(("基本满意", "一般", "还行", "fairly"))
+        return not is_dissatisfied and (has_unit or is_neutral)
     blames = is_dissatisfied or bool(_BLAME.search(words))
     # 不满意 contains 满意
-    praises = bool(_PRAISE.search(_BLAME.sub("", _DISSATISFIED.sub("", words))))
-    if score == _NEUTRAL:
-        return not is_dissatisfied and (has_points or words.startswith(("基本满意", "一般", "还行", "fairly")))
-    agrees, contradicts = (blames, praises) if score < _NEUTRAL else (praises, blames)
-    return not contradicts and (has_points or agrees)
+    without_blame = _BLAME.sub("", _DISSATISFIED.sub("", words))
+    praises = bool(_PRAISE.search(without_blame))
+    if score < _NEUTRAL:
+        return not praises and (has_unit or blames)
+    return not blames and (has_unit or praises)
 
 
-def _as_comment(text: str) -> str:
-    """Return what the person has written after the score, without characters that cannot be stored."""
-    printable = "".join(each for each in text[:MAX_COMMENT] if unicodedata.category(each) != "Cs" and each != "\0")
-    return re.sub(r"^\W*\d\s*(分|星|stars?\b|points?\b)?[\s.,!;:~。、，！；：]*", "", printable).strip()
+def _make_storable(text: str) -> str:
+    return "".join(each for each in text[:MAX_COMMENT] if unicodedata.category(each) != "Cs" and each != "\0")

@@ -74,6 +74,13 @@ def test_only_identity_receives_the_phone_number(rpc):
         ("5 很好，谢谢\0", 5, "很好，谢谢"),
         ("1 Very dissatisfied", 1, "Very dissatisfied"),
         ("5 stars, Thanks", 5, "Thanks"),
+        ("五", 5, None),
+        ("一分，态度太差", 1, "态度太差"),
+        ("回复5", 5, None),
+        ("回覆：2 不满意", 2, "不满意"),
+        ("5👍", 5, "👍"),
+        ("5非常好", 5, "非常好"),
+        ("1非常不满意", 1, "非常不满意"),
     ],
 )
 def test_a_score_counts_if_its_words_agree(text, score, comment):
@@ -91,8 +98,18 @@ def test_a_score_counts_if_its_words_agree(text, score, comment):
             "5分钟就办好了，谢谢",
             "1.5小时，太慢",
             "1、态度差 2、太慢",
+            "一、态度差 二、太慢",
             "2星期了",
             "3 不满意",
+        ),
+        *(
+            "5岁孩子能办吗，谢谢",
+            "2张照片不行吗",
+            "2万元还没到账，太慢",
+            "1分，非常好",
+            "1👍",
+            "一般",
+            "一直没办好，太慢",
         ),
     ],
 )
