@@ -21,6 +21,7 @@ class PageLink:
     query: dict[str, str] = field(default_factory=dict)
 
 
+COMPLAIN: Final = PageLink("/messages/new", {"kind": "complaint"})
 ASK_US: Final = PageLink("/messages/new")
 """Where a referral leads that has neither a page nor a site of its own."""
 
@@ -44,7 +45,7 @@ def find_referral_page(referral: dict[str, Any]) -> PageLink | None:
     if "records" in referral:
         return PageLink("/records")
     if referral["page"] == "message":
-        return PageLink("/messages/new", {"kind": "complaint"})
+        return COMPLAIN
     if referral["page"]:
         return PageLink("/progress")
     if referral["site"]:

@@ -7,12 +7,13 @@ text may be personal, so it goes into no URL, log or reply.
 from __future__ import annotations
 
 import asyncio
+import re
 from dataclasses import dataclass
 from typing import Any, Final
 from urllib.parse import quote, urlencode
 
 from gateway.i18n import Catalogue
-from gateway.usecases.service_search import ASK_US, find_referral_page, search_services
+from gateway.usecases.service_search import ASK_US, COMPLAIN, find_referral_page, search_services
 from gateway.web.search_params import shorten
 from gateway.web.state import GatewayState
 from onehall.contracts.errors import ServiceError
@@ -23,6 +24,9 @@ SEARCH_SECONDS: Final = 3.0
 
 MAX_REPLY_BYTES: Final = 2_048
 """WeChat refuses a longer reply."""
+
+_ASKS_FOR_HUMAN: Final = re.compile(r"\W*(我要|我想)?[转轉找]?(人工(客服|服[务務])?|客服)\W*")
+"""The whole message with which people ask other chat bots for a human."""
 
 _MAX_NAME, _MAX_HOW = 60, 150
 _NO_MARKUP: Final = str.maketrans("<>", "＜＞")
@@ -40,21 +44,30 @@ class Answers:
         words = shorten(text)
         if not words:
             return self.say(self.translate("wechat.welcome"))
+        if _ASKS_FOR_HUMAN.fullmatch(words):
+            return self.say(self.translate("wechat.no-human"))
         search = search_services(self.state.items, words, limit=MAX_RESULTS)
         try:
             # other requests may wait for the same cached search, so the timeout must not cancel it
             found = await asyncio.wait_for(asyncio.shield(search), SEARCH_SECONDS)
         except (TimeoutError, ServiceError):
             return self.say(self.translate("wechat.later"))
-        results = [self._describe_referral(referral) for referral in found["elsewhere"]]
-        results += [self._describe_service(card) for card in found["items"]]
+        results = self._describe_results(found["elsewhere"], found["items"])
         if not results:
             return self.say(if_unsure or self.translate("wechat.nothing-found"))
         is_sure = not found["uncertain"] and not found["did_you_mean"]
         if if_unsure and not is_sure:
-            return self._add_links([if_unsure, self.translate("wechat.found"), *results[:MAX_RESULTS]])
+            return self._add_links([if_unsure, self.translate("wechat.found"), *results])
         heading = self.translate("wechat.found" if is_sure else "wechat.found-similar")
-        return self._add_links([heading, *results[:MAX_RESULTS]])
+        return self._add_links([heading, *results])
+
+    def _describe_results(self, referrals: list[dict[str, Any]], cards: list[dict[str, Any]]) -> list[str]:
+        if referrals and find_referral_page(referrals[0]) == COMPLAIN:
+            # further results only share a word with the complaint
+            return [self._describe_referral(referrals[0])]
+        results = [self._describe_referral(referral) for referral in referrals]
+        results += [self._describe_service(card) for card in cards]
+        return results[:MAX_RESULTS]
 
     def _add_links(self, lines: list[str]) -> str:
         """Return the lines, followed by the links with which every answer ends. Lines that do not fit are left out."""

@@ -80,11 +80,23 @@ def test_what_another_office_does_on_paper_is_named_without_a_link(search):
     assert list_links(reply) == ENDING
 
 
+@pytest.mark.parametrize("text", ["我要投诉", "楼下饭店噪音扰民", "工地施工噪音太吵", "路灯坏了没人修", "投诉物业"])
+def test_no_services_are_listed_under_a_complaint(search, text):
+    assert list_links(ask(search, text)) == [f"{BASE}/messages/new?kind=complaint", *ENDING]
+
+
 def test_a_complaint_is_led_to_its_form_and_its_text_stays_out_of_the_reply(search, caplog):
     caplog.set_level("DEBUG", "gateway")
     reply = ask(search, "我要投诉，张三丰态度太差")
-    assert list_links(reply)[0] == f"{BASE}/messages/new?kind=complaint"
+    assert list_links(reply) == [f"{BASE}/messages/new?kind=complaint", *ENDING]
     assert "张三丰" not in reply + caplog.text
+
+
+@pytest.mark.parametrize("text", ["人工", "转人工！", "我要转人工客服", "客服"])
+def test_whoever_asks_for_a_human_is_told_to_write_and_gets_no_services(search, text):
+    reply = ask(search, text)
+    assert reply.startswith("这里没有人工客服")
+    assert list_links(reply) == ENDING
 
 
 @pytest.mark.parametrize("code", ["abcde-fgh23", "zxqwv-kjhgf"])
