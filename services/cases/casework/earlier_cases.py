@@ -22,7 +22,7 @@ from services.cases.core import access_log, store
 from services.cases.core.duplicate_claims.queries import describe_office
 from services.cases.core.holdings.domain import Holdings
 from services.cases.core.holdings.queries import find_holder, load_for_case
-from services.cases.core.holdings.scope import find_once_per, find_scope, may_pay
+from services.cases.core.holdings.scope import find_scope, may_pay
 from services.cases.core.holdings.subject import Subject, find_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.particular_rows import list_terms
@@ -79,11 +79,12 @@ def describe_for_officer(
         view["is_truncated"] = True
 
     payments = [match for match in others if _has_paid(tx, grants.get(match.holding.number, []))]
+    shown_payments = payments[:MAX_SHOWN]
     if payments:
-        view["other_payments"] = [_describe(tx, cases[match.holding.number], match) for match in payments[:MAX_SHOWN]]
+        view["other_payments"] = [_describe(tx, cases[match.holding.number], match) for match in shown_payments]
         view["has_more_payments"] = len(payments) > MAX_SHOWN
-    left_out = {match.holding.number for match in others if match not in payments[:MAX_SHOWN]}
-    if read := sorted(grants.keys() - left_out.difference(approved_repeats)):
+    on_page = {match.holding.number for match in (*shown, *shown_payments)}.union(approved_repeats)
+    if read := sorted(on_page & grants.keys()):
         view["payments"] = {number: list(map(_describe_grant, grants[number])) for number in read}
         access_log.log_officer_access(tx, [cases[number] for number in read])
     return view
@@ -106,7 +107,9 @@ def _has_paid(tx: Transaction, grants: list[Grant]) -> bool:
 
 
 def _add_months(tx: Transaction, case: Case, match: Match, grants: list[Grant]) -> Match:
-    if match.outcome != "granted" or match.excuse or find_once_per(tx.catalogue, case.item) != "period":
+    if match.outcome != "granted" or match.excuse:
+        return match
+    if payment_rules.find_common_rule(tx, case, match.holding) != "period":
         return match
     if grants and all(payment_rules.find_months(grant.payment) for grant in grants):
         return replace(match, excuse="months")

@@ -123,6 +123,20 @@ class _Earlier:
     is_other_period: bool
 
 
+@dataclass(frozen=True, slots=True)
+class _Group:
+    """Earlier cases that are equal in all this share one warning. So the applicant's newer case for somebody else does
+    not hide the one for this person."""
+
+    kind: str
+    outcome: Outcome
+    audience: Audience
+    breaks_rule: bool
+    distance: int
+    found_by: frozenset[str]
+    paid_for: frozenset[str]
+
+
 def lock_for_approval(tx: Transaction, case: Case, *, person: ConcernedPerson | None = None) -> None:
     """Of two approvals for one person or invoice, the second must see the first.
 
@@ -167,7 +181,7 @@ def check(tx: Transaction, case: Case, draft: Draft) -> Findings:
     if holdings:
         usual = _find_audience(tx, draft)
         earlier_cases += _check_history(tx, case, holdings, usual)
-        earlier_cases += _check_earlier_cases(tx, case, subject, _without_repeats(earlier, repeats), usual)
+        earlier_cases += _check_earlier_cases(tx, case, subject, _select_unsettled(earlier, repeats), usual)
     return Findings(
         holdings=holdings,
         earlier_cases=earlier_cases,
@@ -224,14 +238,16 @@ def _compare(tx: Transaction, case: Case, subject: Subject, draft: Draft, holdin
     for match in matches:
         other = cases[match.holding.number]
         paid = grants.get(other.number, [])
+        common_rule = payment_rules.find_common_rule(tx, case, match.holding)
+        is_other_period = match.outcome == "granted" and payment_rules.is_other_period(common_rule, payment, paid)
         compared.append(
             _Earlier(
                 match=match,
                 case=other,
                 # a case that shares only rows is named for those, whoever has applied
-                paid_for=payment_rules.name_people(paid if match.holding.found_by else []),
+                paid_for=payment_rules.name_people(paid if match.holding.found_by else [], subject),
                 breaks_rule=payment_rules.is_same_claim(rule, case, subject, paid),
-                is_other_period=match.outcome == "granted" and payment_rules.is_other_period(rule, payment, paid),
+                is_other_period=is_other_period,
             )
         )
     return compared
@@ -260,10 +276,10 @@ def _is_id_number(item: ServiceItem, key: str) -> bool:
     return question is not None and question.kind == "id-number"
 
 
-def _without_repeats(earlier: list[_Earlier], repeats: list[Finding]) -> list[_Earlier]:
-    """A case gets only one warning."""
-    warnings = {repeat.warning for repeat in repeats}
-    return [other for other in earlier if f"{REPEAT}:{other.case.number}" not in warnings]
+def _select_unsettled(earlier: list[_Earlier], repeats: list[Finding]) -> list[_Earlier]:
+    """Leave out the grants for other months, and the cases that have a warning already."""
+    warned = {repeat.warning for repeat in repeats}
+    return [other for other in earlier if not other.is_other_period and f"{REPEAT}:{other.case.number}" not in warned]
 
 
 def _find_audience(tx: Transaction, draft: Draft) -> Audience:
@@ -286,28 +302,44 @@ def _check_history(tx: Transaction, case: Case, holdings: Holdings, usual: Audie
 def _check_earlier_cases(
     tx: Transaction, case: Case, subject: Subject, earlier: list[_Earlier], usual: Audience
 ) -> list[Finding]:
-    """Name the latest case for each person. So an officer confirms once however often they were paid, and again if one
-    more case is granted meanwhile."""
+    """Name the latest case of each group, and an older one only if it shares a further row of a table. So an officer
+    confirms once however often somebody was paid, and again if one more case is granted meanwhile."""
     has_counted = bool(earlier) and _has_counted(tx, case, subject)
     findings = []
-    named_rows: dict[tuple[object, ...], frozenset[str]] = {}
+    named_rows: dict[_Group, frozenset[str]] = {}
     for other in earlier:
-        if other.is_other_period:
+        group = _find_group(tx, other, _choose_audience(tx, other, usual, has_counted=has_counted))
+        rows = other.match.holding.shared_rows
+        if group in named_rows and rows <= named_rows[group]:
             continue
-        match = other.match
-        holding = match.holding
-        kind = _WARNINGS[match.outcome] if roles.roles_of(tx.actor, other.case) else EARLIER_CASE
-        # releases up to 0.8 left such a grant to duplicate detection
-        was_skipped = match.outcome == "granted" and has_counted and tx.catalogue.counts_once(holding.item)
-        audience = Audience.WITH_ALL_WARNINGS if was_skipped or holding.is_indirect else usual
-        if other.breaks_rule:
-            audience = Audience.EVERY_CLIENT
-        # the applicant's newer case for somebody else must not hide the one for this person
-        group = (match.outcome, kind, match.distance, holding.found_by, other.paid_for, other.breaks_rule, audience)
-        if group not in named_rows or not holding.shared_rows <= named_rows[group]:
-            findings.append(Finding(f"{kind}:{holding.number}", audience, other.breaks_rule))
-            named_rows[group] = named_rows.get(group, frozenset()) | holding.shared_rows
+        findings.append(Finding(f"{group.kind}:{other.case.number}", group.audience, other.breaks_rule))
+        named_rows[group] = named_rows.get(group, frozenset()) | rows
     return findings
+
+
+def _find_group(tx: Transaction, other: _Earlier, audience: Audience) -> _Group:
+    match = other.match
+    may_open = bool(roles.roles_of(tx.actor, other.case))
+    return _Group(
+        kind=_WARNINGS[match.outcome] if may_open else EARLIER_CASE,
+        outcome=match.outcome,
+        audience=audience,
+        breaks_rule=other.breaks_rule,
+        distance=match.distance,
+        found_by=match.holding.found_by,
+        paid_for=other.paid_for,
+    )
+
+
+def _choose_audience(tx: Transaction, other: _Earlier, usual: Audience, *, has_counted: bool) -> Audience:
+    if other.breaks_rule:
+        return Audience.EVERY_CLIENT
+    if other.match.holding.is_indirect:
+        return Audience.WITH_ALL_WARNINGS
+    if other.match.outcome == "granted" and has_counted and tx.catalogue.counts_once(other.case.item):
+        # releases up to 0.8 left such a grant to duplicate detection
+        return Audience.WITH_ALL_WARNINGS
+    return usual
 
 
 def _has_counted(tx: Transaction, case: Case, subject: Subject) -> bool:

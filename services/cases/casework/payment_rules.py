@@ -8,6 +8,8 @@ Any earlier grant to the same people is a warning. A rule changes that in one of
 | `invoice` | the applicant's other invoices | a granted invoice |
 | `period` | a grant for other months | |
 
+Services of one benefit may declare different rules. A grant is then not excused by the rule of another service.
+
 Under any rule or none, the approver of a list can tick a grant as paid for another period. Only this excuses an
 automatic approval, because an applicant could type one more invoice.
 """
@@ -15,7 +17,7 @@ automatic approval, because an applicant could type one more invoice.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from chassis.domain.name_comparison import name_key
 from onehall.contracts.actors import is_company
@@ -35,6 +37,8 @@ from services.cases.documents.results.particulars import Payment
 from services.cases.documents.results.payments import may_have_paid
 from services.cases.rules.workflow.case import Case
 
+_SOMEBODY_ELSE: Final = "somebody else"
+
 
 class Months(NamedTuple):
     first: str
@@ -52,6 +56,12 @@ def find_ticked(tx: Transaction, case: Case, subject: Subject, paid: Sequence[Ho
     return find_other_periods(tx, case.number, [grant.number for grant in paid])
 
 
+def find_common_rule(tx: Transaction, case: Case, grant: Holding) -> OncePer | None:
+    """Return the rule that may excuse a grant: that of the case's service, unless the grant's declares another."""
+    rule = find_once_per(tx.catalogue, case.item)
+    return rule if find_once_per(tx.catalogue, grant.item) in (rule, None) else None
+
+
 def find_other_invoices(tx: Transaction, case: Case, subject: Subject, paid: Sequence[Holding]) -> set[str]:
     """Return the applicant's grants that are left to duplicate detection, which finds any with the same invoice."""
     if find_once_per(tx.catalogue, case.item) != "invoice":
@@ -59,8 +69,8 @@ def find_other_invoices(tx: Transaction, case: Case, subject: Subject, paid: Seq
     if subject.relation is Relation.DECEASED or subject.for_whom.officers_person:
         # a death is paid once, however many receipts there are, and an officer's person may be dead
         return set()
-    own = {grant.number: grant.item for grant in paid if grant.applicant == case.applicant}
-    return select_compared(tx, case.item, subject.answers, own)
+    own = [grant for grant in paid if grant.applicant == case.applicant and find_common_rule(tx, case, grant)]
+    return select_compared(tx, case, subject.answers, own)
 
 
 def is_other_period(rule: OncePer | None, payment: Payment | None, grants: Sequence[Grant]) -> bool:
@@ -94,27 +104,35 @@ def is_same_claim(rule: OncePer | None, case: Case, subject: Subject, grants: It
 
 
 def _identify(subject: Subject, applicant: str) -> set[str]:
-    """Return what identifies the person paid for. It is empty without an ID number.
-
-    Where nobody has said who that is, any number in the form may be theirs, or a spouse's. Then all must be the same.
-    """
+    """Return what identifies the person or the company paid for. It is empty if a person has no ID number."""
     person = subject.person
     is_own = subject.relation is Relation.SELF and person == subject.form_applicant and not is_company(applicant)
     if subject.is_for_other or is_own:
         return set(domain.list_id_numbers([person] if person else []))
-    numbers = {*domain.list_numbers(list_other_questions(subject.item), subject.answers)}
-    numbers.update(domain.list_row_numbers(subject.answers))
+    return _identify_by_form(subject, applicant)
+
+
+def _identify_by_form(subject: Subject, applicant: str) -> set[str]:
+    """Nobody has said who is paid for. Any number in the form may be theirs, or a spouse's, so all must be the same."""
     own = domain.list_numbers(list_own_questions(subject.item), subject.answers)
+    others = domain.list_numbers(list_other_questions(subject.item), subject.answers)
+    others += domain.list_row_numbers(subject.answers)
+    # twins, or the employees of one company, may differ only in their names
+    person = subject.person
+    names = [name_key(person.name)] if person and person != subject.form_applicant else []
     if is_company(applicant):
-        return {applicant, *own, *numbers} if subject.answers else set()
-    if person and person != subject.form_applicant:
-        # the number may be a parent's, and twins differ only in their names
-        return {name_key(person.name), *numbers} if numbers else set()
-    return {*own, *numbers}
+        return {applicant, *own, *others, *names} if subject.answers else set()
+    if names:
+        return {*names, *others} if others else set()
+    return {*own, *others}
 
 
-def name_people(grants: Iterable[Grant]) -> frozenset[str]:
-    """Return for whom a case has paid: their ID numbers, or else their names."""
+def name_people(grants: Iterable[Grant], claim: Subject) -> frozenset[str]:
+    """Return for whom a case has paid: their ID numbers, or else their names.
+
+    All whose number is not that of the person in the `claim` count as one, because an employer may have hundreds.
+    """
+    claimed = domain.normalize_number(claim.person.id_number) if claim.person else None
     people = set()
     for grant in grants:
         person = grant.subject.person
@@ -122,5 +140,9 @@ def name_people(grants: Iterable[Grant]) -> frozenset[str]:
             # its handlers change
             people.add(grant.applicant)
         elif person:
-            people.add(domain.normalize_number(person.id_number) or name_key(person.name))
+            number = domain.normalize_number(person.id_number)
+            if number and claimed and number != claimed:
+                people.add(_SOMEBODY_ELSE)
+            else:
+                people.add(number or name_key(person.name))
     return frozenset(people)

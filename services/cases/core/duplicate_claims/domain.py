@@ -48,6 +48,16 @@ def list_invoice_series(item: Mapping[str, Any]) -> dict[str, int]:
     return {_name_series(item, rule): len(rule["answers"]) for rule in rules if _is_invoice(item, rule)}
 
 
+def asks_part_of_invoice(item: Mapping[str, Any], filed: Mapping[str, Any]) -> bool:
+    """Return whether the `filed` version asks only some of the questions that now make up one of the item's invoices.
+    The same invoice then has another text."""
+    for rule in item.get("counts_once", ()):
+        asked = [_find_question(filed, name) is not None for name in rule["answers"]]
+        if _is_invoice(item, rule) and any(asked) and not all(asked):
+            return True
+    return False
+
+
 def restate_invoices(counted: Iterable[Counted], series: Mapping[str, int]) -> Iterator[Counted]:
     """Yield invoices as other questions would have counted them (`list_invoice_series`)."""
     for invoice in counted:
@@ -64,13 +74,19 @@ def _name_series(item: Mapping[str, Any], rule: Mapping[str, Any]) -> str:
 
 def _is_invoice(item: Mapping[str, Any], rule: Mapping[str, Any]) -> bool:
     for name in rule["answers"]:
-        group, _, column = name.partition(".")
-        field = item.get("form", {}).get("properties", {}).get(group)
-        if field and column:
-            field = field["items"]["properties"][column]
+        field = _find_question(item, name)
         if not field or kind_of(field) != "id-number":
             return True
     return False
+
+
+def _find_question(item: Mapping[str, Any], name: str) -> Mapping[str, Any] | None:
+    """`name` is that of a question, or of a column (`invoices.number`)."""
+    group, _, column = name.partition(".")
+    field: Mapping[str, Any] | None = item.get("form", {}).get("properties", {}).get(group)
+    if field and column:
+        field = field.get("items", {}).get("properties", {}).get(column)
+    return field
 
 
 def _by_row(names: Sequence[str], form: Mapping[str, Any]) -> Iterator[dict[str, Any]]:

@@ -25,6 +25,7 @@ from services.cases.core import form_index
 from services.cases.core.duplicate_claims import domain, store
 from services.cases.core.duplicate_claims.domain import Counted
 from services.cases.core.duplicate_claims.store import Duplicate
+from services.cases.core.holdings.domain import Holding
 from services.cases.core.holdings.scope import find_once_per, find_scope, is_payment
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.store import load_cases, load_readable_forms
@@ -72,16 +73,22 @@ def list_invoices(tx: Transaction, code: str, form: Mapping[str, Any]) -> list[s
     return [counted.text for counted in _counted_in(tx, code, form) if counted.is_invoice]
 
 
-def select_compared(tx: Transaction, code: str, form: Mapping[str, Any], items: Mapping[str, str]) -> set[str]:
-    """Return the cases whose invoices are known, and are compared with those of this form. `items` has the item of
-    each case by its number."""
-    series = {text.partition("\0")[0] for text in list_invoices(tx, code, form)}
+def select_compared(tx: Transaction, case: Case, form: Mapping[str, Any], others: Sequence[Holding]) -> set[str]:
+    """Return the numbers of the other cases whose invoices are known, and are compared with those of this case."""
+    if _has_partial_invoices(tx, case.item, case.item_version):
+        return set()
+    series = {text.partition("\0")[0] for text in list_invoices(tx, case.item, form)}
     compared = set()
-    for other in set(items.values()):
-        if series & domain.list_invoice_series(tx.catalogue.get(other).description).keys():
-            compared.add(other)
-    numbers = [number for number, other in items.items() if other in compared]
+    for code, version in {(other.item, other.item_version) for other in others}:
+        own_series = domain.list_invoice_series(tx.catalogue.get(code).description)
+        if series & own_series.keys() and not _has_partial_invoices(tx, code, version):
+            compared.add((code, version))
+    numbers = [other.number for other in others if (other.item, other.item_version) in compared]
     return store.select_counted(tx.session, numbers) if numbers else set()
+
+
+def _has_partial_invoices(tx: Transaction, code: str, version: int) -> bool:
+    return domain.asks_part_of_invoice(tx.catalogue.get(code).description, tx.item(code, version).description)
 
 
 def list_same_invoices(catalogue: Catalogue, code: str) -> list[ServiceItem]:

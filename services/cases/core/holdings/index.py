@@ -36,6 +36,8 @@ _INDEX: Final = FormIndex("case_holders")
 _TEXT_VERSION: Final = 5
 """Raise it whenever the same form gives other texts: older cases are then read again, and automatic approvals
 pause meanwhile."""
+_LICENCE_TEXT_VERSION: Final = 4
+"""The same for services that compare no payments, so that they do not pause when only the texts of payments change."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,13 +154,15 @@ def make_rules(catalogue: Catalogue, ciphers: Ciphers, codes: Collection[str]) -
 
 def _make_rule(catalogue: Catalogue, ciphers: Ciphers, code: str) -> Rule:
     item = catalogue.get(code)
-    others = sorted(list_other_questions(item)) if find_scope(catalogue, code).pays else None
+    scope = find_scope(catalogue, code)
+    others = sorted(list_other_questions(item)) if scope.pays else None
     on_blanks = sorted(online_forms.list_questions(item.form) & set(others)) if others else []
     required = sorted(list_required_others(item)) if on_blanks else []
     own, of_company = sorted(list_own_questions(item)), sorted(list_company_questions(item))
-    read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks, required])
+    text_version = _TEXT_VERSION if scope.compares_payments else _LICENCE_TEXT_VERSION
+    read = json.dumps([text_version, own, others, of_company, on_blanks, required])
     version = hashlib.sha256(read.encode()).hexdigest()[:8]
-    if not find_scope(catalogue, code).is_indexed:
+    if not scope.is_indexed:
         # once the effect is known, the few cases with hashes must not look like a finished backfill
         version = f"unknown-{_TEXT_VERSION}"
     return Rule(item, version, partial(_list_texts, catalogue, ciphers, code), ciphers.for_whom)

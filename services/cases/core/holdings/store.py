@@ -55,17 +55,21 @@ _NUMBERS_BY_KEY: Final = """
 _LISTED: Final = "SELECT listed FROM (SELECT unnest(numbers) AS listed WHERE is_long) AS long"
 _NEWEST: Final = _LISTED + " WHERE {condition} LIMIT CAST(:most AS integer) + 1"
 _IS_IN_SCOPE: Final = "(SELECT item = ANY (CAST(:items AS text[])) FROM cases WHERE number = listed)"
-# one scan of the account's undecided cases is cheaper than a lookup of each
-_IF_DECIDED: Final = f"""
+_IS_UNDECIDED: Final = f"status IN {OPEN} AND reopened_at IS NULL"
+# one scan of the account's cases rules most of them out, which is cheaper than a lookup of each
+_LOOK_UP: Final = """
     CASE WHEN listed NOT IN (
-        SELECT number FROM cases
-        WHERE applicant = ANY (CAST(:accounts AS text[])) AND status IN {OPEN} AND reopened_at IS NULL
-    ) THEN (SELECT {{condition}} FROM cases WHERE number = listed) END
+        SELECT number FROM cases WHERE applicant = ANY (CAST(:accounts AS text[])) AND ({unless})
+    ) THEN (SELECT {condition} FROM cases WHERE number = listed) END
 """
-_IS_GRANT: Final = _IF_DECIDED.format(condition=f"item = ANY (CAST(:items AS text[])) AND {_GRANTED_AT} IS NOT NULL")
+_IS_GRANT: Final = _LOOK_UP.format(
+    condition=f"item = ANY (CAST(:items AS text[])) AND {_GRANTED_AT} IS NOT NULL", unless=_IS_UNDECIDED
+)
 _WANTS_OTHERS: Final = "CAST(:since AS timestamptz) IS NOT NULL"
 _OTHER_GRANT: Final = f"item <> ALL (CAST(:items AS text[])) AND {_GRANTED_AT} >= CAST(:since AS timestamptz)"
-_IS_OTHER_GRANT: Final = f"{_WANTS_OTHERS} AND {_IF_DECIDED.format(condition=_OTHER_GRANT)}"
+_IS_OTHER_GRANT: Final = f"{_WANTS_OTHERS} AND " + _LOOK_UP.format(
+    condition=_OTHER_GRANT, unless=f"item = ANY (CAST(:items AS text[])) OR {_IS_UNDECIDED}"
+)
 _REVOKED: Final = f"SELECT number FROM results r WHERE item = ANY (CAST(:items AS text[])) AND {_IS_REVOKED}"
 _FIND: Final = Prepared(
     "holdings",

@@ -38,6 +38,9 @@ ITEMS = [
     service("bill", result=PAYS | {"once_per": "invoice", "benefit": "care"}, **counting_once("bill")),
     service("period", result=PAYS | {"once_per": "period"}, counts_once=[{"answers": ["id_number"]}]),
     service("instant", result=PAYS | {"once_per": "period"}, automatic={}),
+    service("lump-sum", result=PAYS | {"once_per": "person", "benefit": "mixed"}, **counting_once("receipt")),
+    service("instalments", result=PAYS | {"once_per": "period", "benefit": "mixed"}),
+    service("costs", result=PAYS | {"once_per": "invoice", "benefit": "mixed"}, **counting_once("receipt")),
     service("staff", result=PAYS, asks={"职工": {"staff": {"title": "名单", "rows": {"number": "号码"}}}}),
 ]
 
@@ -276,3 +279,23 @@ def test_what_a_client_has_not_confirmed_stays_on_the_case_and_reaches_superviso
         notices = session.execute(text("SELECT body FROM outbox WHERE body LIKE '%work.payment-unconfirmed%'"))
         assert [second in body for body in notices.scalars() if first in body or second in body] == [True]
     assert first not in str([office.call(query, second) for query in ("get_case", "get_case_file")])
+
+
+def test_those_who_are_certainly_somebody_else_share_one_warning(office):
+    office.pay(unnumbered := office.claim("aid", somebody("adult", has_number=False)))
+    for _ in range(3):
+        office.pay(latest := office.claim("aid", somebody("adult")))
+    warnings = office.pay(office.claim("aid", somebody("adult")))
+    assert warnings == [f"granted-before:{latest}", f"granted-before:{unnumbered}", "other-person"]
+
+
+def test_other_months_do_not_excuse_a_service_that_pays_a_person_once(office):
+    office.pay(first := office.claim("lump-sum", receipt=new_receipt()), ("2026-01", "2026-12"))
+    second = office.claim("instalments")
+    assert "月份重叠时才需确认" not in office.read_line(second, first)
+    assert office.pay(second, ("2027-01", "2027-12")) == [f"granted-before:{first}"]
+
+
+def test_another_invoice_does_not_excuse_a_service_that_pays_a_person_once(office):
+    office.pay(first := office.claim("lump-sum", receipt=new_receipt()))
+    assert office.pay(office.claim("costs", receipt=new_receipt())) == [f"granted-before:{first}"]

@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from functools import partial
 from threading import Barrier
+from types import SimpleNamespace
 
 import pytest
 from sqlalchemy import text
@@ -20,7 +21,7 @@ from services.cases.core import form_index
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.core.encryption import ciphers_of
-from services.cases.core.holdings import index, queries
+from services.cases.core.holdings import index, queries, store
 from services.cases.core.holdings.domain import Holder
 from services.cases.core.holdings.index import backfill_holders
 from services.cases.core.holdings.scope import find_scope
@@ -291,6 +292,62 @@ def test_a_replaced_question_forgets_no_invoice_and_excuses_no_unknown_one(city,
     city.publish(guide(code, result=PAYS["result"] | {"once_per": "invoice"}, **bill))
     backfill_hashes(city.database, city.catalogue, CIPHERS)
     assert city.approve(ann.file(code, bill="R1")) == [f"{warning}:{first}"]
+
+
+@pytest.mark.parametrize("older", ["grant", "claim"])
+def test_an_invoice_of_which_a_form_has_asked_only_a_part_is_not_another_one(city, older):
+    code, ann = f"longer-{older}", Person(city)
+    result = PAYS["result"] | {"once_per": "invoice"}
+    city.publish(guide(code, result=result, **INVOICE))
+    short = ann.file(code, invoice="R1")
+    asks = {"发票": {"invoice": "发票号码", "series": "发票代码"}}
+    city.publish(guide(code, result=result, asks=asks, counts_once=[{"answers": ["invoice", "series"]}]))
+    backfill_hashes(city.database, city.catalogue, CIPHERS)
+    full = ann.file(code, invoice="R1", series="044")
+    grant, claim = (short, full) if older == "grant" else (full, short)
+    city.grant(grant)
+    assert city.approve(claim, ["all-warnings"]) == [f"granted-before:{grant}"]
+
+
+def test_a_companys_claim_for_another_named_employee_stops_no_client(city):
+    result = PAYS["result"] | {"once_per": "person"}
+    asks = {"职工": {"worker": "职工姓名"}}
+    city.publish(guide("hiring", result=result, audience="any", asks=asks, named_by="worker"))
+    employer = Person(city).act_for(new_credit_code())
+    program = replace(SUPERVISOR, client="registry-office")
+    first, second = (employer.file("hiring", worker=name) for name in ("李小梅", "王秀英"))
+    city.act(first, "accept_and_approve", program)
+    city.act(second, "accept_and_approve", program)
+    assert city.call("get_case", second, actor=program)["unconfirmed"] == [f"granted-before:{first}"]
+
+
+def test_a_licence_that_release_0_9_has_indexed_is_not_read_again(city, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(index, "_TEXT_VERSION", 4)
+        Person(city).file("issue")
+    reasons = city.reasons(Person(city).file("issue"))
+    assert (reasons, city.backfill()) == ([], 0)
+
+
+def test_the_page_does_not_look_up_each_case_of_a_frequent_applicant(city, monkeypatch):
+    def count_loops(node):
+        own = node["Actual Loops"] if node.get("Relation Name") == "cases" else 0
+        return max([own, *map(count_loops, node.get("Plans", ()))])
+
+    def explain(session, values):
+        statement = text(f"EXPLAIN (ANALYZE, FORMAT JSON) {find.statement}")
+        loops.append(count_loops(session.execute(statement, values).scalar()[0]["Plan"]))
+        return find.execute(session, values)
+
+    city.publish(guide("frequent", **PAYS))
+    ann, find, loops = Person(city), store._FIND, []
+    *granted, claim = [ann.file("frequent") for _ in range(20)]
+    for number in granted:
+        city.act(number, "accept_and_approve")
+    monkeypatch.setattr(queries, "MAX_RECENT", 2)
+    monkeypatch.setattr(store, "_FIND", SimpleNamespace(execute=explain))
+    assert city.read_case(claim)["earlier_cases"]["is_truncated"]
+    assert max(loops) < len(granted)
 
 
 def test_of_two_simultaneous_approvals_of_one_invoice_one_stops_its_client(city, monkeypatch):
