@@ -19,7 +19,7 @@ _OWN_ID: Final = re.compile(
 )
 _SERVICE_ABOUT_OTHERS: Final = re.compile(
     "死亡|工亡|去世|身故|病故|丧葬|殡|火化|抚恤|遗属|遗体|继承|结婚|离婚|婚姻|收养|出生|新生儿|婴|幼儿(?!园)|儿童|孤儿|子女|未成年"
-    "|失踪|监护|[亲家]属|探亲|团聚|投靠|随迁|定居"
+    "|失踪|监护|[亲家]属|探亲|团聚|投靠|随迁|定居|共同(?:借款|还款|申请)|共有人|人员增减|[增减]员|聘用.{0,6}人员"
 )
 _SERVICE_OF_TWO_PARTIES: Final = re.compile(
     "买卖|[房车]交易|房合同|[抵质]押|出质|赠[与予]|互换|[房屋产地权][交置]换|(?<!公共|融资|汽车)租赁(?!住房|补贴)|房屋出租|转租"
@@ -43,7 +43,7 @@ class Parties(Enum):
 
     ONE = auto()
     WITH_OTHERS = auto()
-    """It is about a death, a child or a relative, so a plain 身份证 may be that of somebody else than who files."""
+    """It is about a death, a relative, a co-borrower or an employee, so a plain 身份证 may not be the filer's."""
     TWO_APPLICANTS = auto()
     """As in a sale or a marriage, even 申请人身份证明 means the documents of both."""
 

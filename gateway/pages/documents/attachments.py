@@ -106,7 +106,7 @@ def described(
                 "is_to_sign": code in to_sign,
                 "blank": document.get("blank"),
                 "sample": document.get("sample"),
-                "is_required": document["required"],
+                "is_required": document["required"] or document.get("is_split", False),
                 "is_missing": code in found["missing"],
                 "may_follow": code in found["may_follow"],
                 "may_declare": code in found["declarable"],

@@ -129,10 +129,12 @@ def test_an_answer_names_the_situations_whatever_their_wording_says():
         ("居民（不含未成年人）", Parties.ONE),
         ("居民（未成年人除外）", Parties.ONE),
         ("除现役军人以外的未成年人", Parties.WITH_OTHERS),
+        ("添加共同还款人", Parties.WITH_OTHERS),
+        ("参保人员增减", Parties.WITH_OTHERS),
         ("解除收养关系后迁往市外", Parties.TWO_APPLICANTS),
     ],
 )
-def test_those_whom_a_situation_leaves_out_are_no_party(situation, parties):
+def test_a_situations_parties_are_those_whom_it_names_and_does_not_leave_out(situation, parties):
     assert find_parties({"name": "签注", "situations": [{"code": "a", "name": situation}]}) == {"a": parties}
 
 
