@@ -18,6 +18,7 @@ from services.cases.documents.evidence.linked_documents import list_linked
 from services.cases.documents.evidence_sources import commands as source_commands
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import record_offers
+from services.cases.filing.drafts.evidence import sources_for
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
@@ -41,13 +42,15 @@ def object_to_evidence(
 def move_to_cases(
     tx: Transaction, draft: str | None, item: ServiceItem, answers: Mapping[str, Any], filed: Mapping[str, Case]
 ) -> None:
-    """Move the objections to copies that the cases have not taken, for example because of an upload. Without links and
-    records this needs no query."""
+    """Move the objections to copies that the cases have not taken, for example because of an upload. If nothing can be
+    fetched for the item, this needs no query."""
     if draft is None:
         return
     asked = record_offers.list_documents(tx.catalogue, item, answers)
     for code, linked in list_linked(tx.catalogue, item, answers).items():
         asked[code] = (linked.item.code, linked.source.document)
+    for code, lookup in sources_for(tx, item).items():
+        asked[code] = (lookup.item["code"], lookup.source.document)
     if not asked:
         return
     applicant = next(iter(filed.values())).applicant

@@ -17,7 +17,7 @@ from services.cases.documents.registries.adapter import Answer, Result
 from services.cases.documents.registries.answer_delivery import deliver
 from services.cases.filing import submission
 from services.cases.filing.drafts import commands as drafts
-from services.cases.filing.drafts import evidence, prefill_invalidation
+from services.cases.filing.drafts import evidence, objections, prefill_invalidation
 from services.cases.filing.drafts import queries as draft_queries
 from services.cases.filing.drafts.domain import TTL
 from services.cases.filing.drafts.evidence import MAX_REQUESTS_PER_DAY
@@ -192,6 +192,17 @@ def test_what_they_decline_is_deleted_and_the_case_can_ask_later(family):
     case = family.file()
     assert family.hall.seen(case)["status"] == "wanted"
     family.hall.consent(case)
+
+
+@pytest.mark.parametrize("action", ["decline", "withdraw"])
+def test_an_objection_reaches_the_case_although_the_copy_was_given_up(family, action):
+    family.fetched()
+    with family.within() as tx:
+        objections.object_to_evidence(tx, {"draft": family.key}, DOCUMENT, ["child_name"], "应为陈安")
+    family.decide(action)
+    family.do(drafts.save_draft, None, FILLED, None)
+    seen = family.hall.seen(family.file())
+    assert (seen["status"], seen["fields"], seen["objection"]["note"]) == ("declined", {}, "应为陈安")
 
 
 @pytest.mark.parametrize("end", ["deleted", "expired", "account closed"])
