@@ -31,16 +31,10 @@ def describe(tx: Transaction, evidence: Evidence, content: Content) -> Disputabl
     # Version skew with 0.9: it would approve automatically, and keep the objection of a deleted draft.
     if not feature_gates.is_finished(tx.session, "1.0.0"):
         raise ActionNotAllowed(OBJECT, "upgrading")
-    if content.record_type:
-        view = record_documents.describe(tx, evidence, content)
-    else:
-        opened = listed_documents.open_content(tx, evidence, content)
-        view = views.evidence_view(evidence, opened, tx.catalogue, [], is_shown=True)
-        view |= listed_documents.describe_picked(tx, evidence, opened)
-    if content.is_from_list and not reading.can_fetch_list(tx.actor, evidence.applicant):
+    if content.is_for_one_case and not reading.can_fetch_list(tx.actor, evidence.applicant):
         raise NotPermitted(OBJECT)
-    is_refused = content.record_type and not reading.can_read_as_applicant(tx.actor, evidence.applicant)
-    if is_refused or view.get("is_withheld"):
+    view = _describe_copy(tx, evidence, content)
+    if view.get("is_withheld"):
         raise NotPermitted(OBJECT)
     if not domain.can_dispute(evidence, content):
         raise ActionNotAllowed(OBJECT, evidence.status)
@@ -94,6 +88,14 @@ def list_own(tx: Transaction) -> list[OwnObjection]:
     return own
 
 
+def _describe_copy(tx: Transaction, evidence: Evidence, content: Content) -> dict[str, Any]:
+    if content.record_type:
+        return record_documents.describe(tx, evidence, content)
+    opened = listed_documents.open_content(tx, evidence, content)
+    view = views.evidence_view(evidence, opened, tx.catalogue, [], is_shown=True)
+    return view | listed_documents.describe_picked(tx, evidence, opened)
+
+
 def _list_fields(view: Mapping[str, Any]) -> list[DisputedField]:
     if record := view.get("record"):
         fields = [DisputedField(name=entry["name"], title=entry["title"]) for entry in record["fields"]]
@@ -110,10 +112,12 @@ def _find_number(evidence: Evidence, content: Content, view: Mapping[str, Any]) 
     if evidence.origin == domain.CERTIFICATE:
         return evidence.origin_id or ""
     holder = content.keys.get(ID_NUMBER) or content.asked_by or ""
-    # a fact, such as a number plate, is not the document's number
-    for name, value in sorted(view["fields"].items(), key=lambda entry: entry[0] != NUMBER):
-        if name.endswith(("_number", "account")) and not name.endswith(ID_NUMBER) and value and value != holder:
-            return str(value)
+    fields = view["fields"]
+    others = [name for name in fields if name.endswith(("_number", "account")) and not name.endswith(ID_NUMBER)]
+    # the document's own number comes before a fact, such as a number plate
+    for name in (NUMBER, *others):
+        if fields.get(name) and fields[name] != holder:
+            return str(fields[name])
     if "record" in view:
         return str(view["record"]["document_number"])
     return holder[-4:].rjust(len(holder), "*")

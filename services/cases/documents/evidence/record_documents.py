@@ -97,10 +97,9 @@ def list_of_case(tx: Transaction, case: Case, form: Mapping[str, Any], purpose: 
     for code, document in list_record_documents(item).items():
         blank = views.offered_view(document.source, tx.catalogue, [])
         blank |= {"is_record": True, "is_from_register": True, "also_for": [], "choices": []}
-        if code in stored and stored[code][0].status == domain.USED:
-            shown.append(blank | describe(tx, *stored[code], case))
-        elif code in stored and "objection" in (disputed := describe(tx, *stored[code], case)):
-            shown.append(blank | disputed)
+        described = describe(tx, *stored[code], case) if code in stored else {}
+        if described.get("status") == domain.USED or "objection" in described:
+            shown.append(blank | described)
         elif is_staff and document.is_extra and code in asked:
             shown.append(blank)
     if is_staff and any("record" in view or "objection" in view for view in shown):
