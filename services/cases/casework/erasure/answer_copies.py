@@ -8,9 +8,14 @@ from functools import partial
 from typing import Any
 
 from chassis.domain.responses.erasures import ErasurePlace
-from chassis.domain.text_placeholders import ERASED
 from chassis.util.timestamps import time_view
-from services.cases.casework.erasure.placeholders import erase_equal, erase_in_person, erase_value, list_person_texts
+from services.cases.casework.erasure.placeholders import (
+    erase_equal,
+    erase_in_evidence,
+    erase_in_person,
+    erase_value,
+    list_person_texts,
+)
 from services.cases.casework.erasure.protection import Protection, Value, list_values
 from services.cases.casework.erasure.text_copies import Copy
 from services.cases.catalogue.result_fields import known_in
@@ -137,8 +142,6 @@ def _erase_derived(tx: Transaction, case: Case, text: str) -> None:
     notices.erase_name(tx, case.number, text)
     contact_details.erase(tx, case.number, text)
     for evidence, content in evidence_store.list_of_case(tx.session, tx.ciphers.evidence, case.number):
-        erased = replace(content, keys=erase_equal(content.keys, text), fields=erase_equal(content.fields, text))
-        if content.asked_by == text:
-            erased = replace(erased, asked_by=ERASED)
+        erased = erase_in_evidence(content, text)
         if erased != content:
             evidence_store.save_content(tx.session, tx.ciphers.evidence, evidence.id, erased)

@@ -36,6 +36,7 @@ STATUSES: Final = (WANTED, ASKED, PROVIDED, USED, DECLINED, NOT_FOUND, NEEDS_CIT
 
 WAITING: Final = (ASKED, OVERDUE)
 """The states in which the source may answer."""
+ARRIVED: Final = (PROVIDED, USED)
 FETCHED: Final = (ASKED, PROVIDED, USED)
 """The states in which the applicant need not bring the document."""
 
@@ -354,11 +355,11 @@ def decided(evidence: Evidence, act: str, today: date) -> Evidence:
 
 def can_correct(evidence: Evidence) -> bool:
     """Return whether the applicant may correct their form with this evidence."""
-    return evidence.status in (PROVIDED, USED)
+    return evidence.status in ARRIVED
 
 
 def can_dispute(evidence: Evidence, content: Content) -> bool:
-    return evidence.status in (PROVIDED, USED) and bool(content.fields or content.record or content.picked)
+    return evidence.status in ARRIVED and bool(content.fields or content.record or content.picked)
 
 
 def require_correcting(evidence: Evidence, today: date) -> None:

@@ -26,6 +26,7 @@ from services.cases.documents.evidence import (
     invalidation_on_form_change,
     joint_sharing,
     listed_documents,
+    reading,
     record_documents,
     source_answers,
     store,
@@ -233,16 +234,23 @@ def list_own_evidence(
         raise NotPermitted("list_own_evidence")
     size = pagination.require_limit(limit)
     access_log.log_personal_data_access(tx, tx.actor.subject, access.EVIDENCE)
-    rows = store.list_of_applicant(
-        tx.session, tx.actor.subject, _decode_cursor(cursor), size + 1, with_drafts=with_drafts
+    stored = store.list_of_applicant(
+        tx.session, tx.ciphers.evidence, tx.actor.subject, _decode_cursor(cursor), size + 1, with_drafts=with_drafts
     )
+    withheld = set()
+    if not reading.can_fetch_list(tx.actor, tx.actor.subject):
+        withheld = {evidence.id for evidence, content in stored if content.is_for_one_case}
+    rows = [replace(evidence, valid_until=None) if evidence.id in withheld else evidence for evidence, _ in stored]
     named = list_named(tx, [each.number for each in rows[:size]])
-    return pagination.page(
+    page = pagination.page(
         rows,
         size,
         key=lambda each: f"{(each.consented_at or tx.now).isoformat()} {each.id}",
         view=lambda each: views.own_view(each, tx.catalogue) | {"named": named.get(each.number)},
     )
+    # "not found" says something about a person
+    page["items"] = [view for view in page["items"] if view["id"] not in withheld or view["status"] in domain.ARRIVED]
+    return page
 
 
 def _require_source(actor: Actor) -> tuple[str, str]:

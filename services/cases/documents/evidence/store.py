@@ -96,6 +96,10 @@ _EARLIER = text(
     SELECT {_COLUMNS}, content, objection FROM evidence
     WHERE applicant = :applicant AND paper = :paper AND source = :source AND status = 'used' AND number IS NOT NULL
         AND (origin IS NULL OR origin = 'joint') AND content IS NOT NULL AND objection IS NULL AND valid_until >= :today
+        AND NOT EXISTS (
+            SELECT FROM evidence AS disputed
+            WHERE disputed.applicant = :applicant AND disputed.paper = :paper AND disputed.objection IS NOT NULL
+                AND coalesce(disputed.answered_at, disputed.asked_at) >= evidence.answered_at)
     ORDER BY answered_at DESC, number DESC, document LIMIT :most
     """  # noqa: S608
 )
@@ -143,7 +147,7 @@ _WAITING = text(
 )
 _OF_APPLICANT = text(
     f"""
-    SELECT {_COLUMNS} FROM evidence
+    SELECT {_COLUMNS}, content, objection FROM evidence
     WHERE applicant = :applicant AND consented_at IS NOT NULL AND (:with_drafts OR number IS NOT NULL)
         AND (CAST(:before AS timestamptz) IS NULL OR (consented_at, id) < (:before, CAST(:before_id AS uuid)))
     ORDER BY consented_at DESC, id DESC LIMIT :most
@@ -306,7 +310,10 @@ def list_fetched_of_joint(session: Session, joint: str, codes: set[str]) -> dict
 def list_earlier(
     session: Session, cipher: DataCipher, evidence: Evidence, today: date
 ) -> list[tuple[Evidence, Content]]:
-    """List evidence of the same kind and source that the applicant used for earlier cases and that is still valid."""
+    """List evidence of the same kind and source that the applicant used for earlier cases and that is still valid.
+
+    An objection also rules out all older copies, because the source may have corrected its data since.
+    """
     values = {"applicant": evidence.applicant, "paper": evidence.paper, "source": evidence.source}
     rows = session.execute(_EARLIER, values | {"today": today, "most": _MAX_EARLIER})
     return [_decrypted(row, cipher) for row in rows]
@@ -327,16 +334,22 @@ def list_waiting(
 
 
 def list_of_applicant(
-    session: Session, applicant: str, before: tuple[datetime, str] | None, limit: int, *, with_drafts: bool
-) -> list[Evidence]:
-    """List the evidence that the applicant has consented to, the newest first. The content is not decrypted.
+    session: Session,
+    cipher: DataCipher,
+    applicant: str,
+    before: tuple[datetime, str] | None,
+    limit: int,
+    *,
+    with_drafts: bool,
+) -> list[tuple[Evidence, Content]]:
+    """List the evidence that the applicant has consented to, the newest first.
 
     `before` is the `consented_at` and the `id` of the last entry on the previous page. `with_drafts` includes evidence
     for forms that are not filed yet.
     """
     values: dict[str, Any] = {"applicant": applicant, "most": limit, "with_drafts": with_drafts}
     values |= {"before": before[0] if before else None, "before_id": before[1] if before else None}
-    return [Evidence(*row) for row in session.execute(_OF_APPLICANT, values)]
+    return [_decrypted(row, cipher) for row in session.execute(_OF_APPLICANT, values)]
 
 
 def measure(session: Session) -> Sequence[Row[Any]]:

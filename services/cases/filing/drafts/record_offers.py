@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from typing import Any, Final
+from typing import Any
 
 from chassis.domain.responses.documents import BY_UPLOAD, ChoiceView, OfferView, RecordTerms
 from onehall.contracts.errors import Fault, InvalidInput
@@ -42,8 +42,6 @@ from services.cases.filing.drafts.evidence import (
 from services.cases.rules import validation
 from services.cases.rules.workflow.case import Case
 
-_ARRIVED: Final = (domain.PROVIDED, domain.USED)
-
 
 @dataclass(frozen=True, slots=True)
 class _Need:
@@ -70,7 +68,7 @@ def list_offers(tx: Transaction, draft: Draft, needed: Collection[str]) -> list[
             offer["choices"].append(_describe_choice(tx, need, source))
         evidence, content = existing.get(code, (None, Content()))
         if evidence and _is_current(tx, need, evidence, content):
-            offer["is_settled"] = evidence.status in _ARRIVED
+            offer["is_settled"] = evidence.status in domain.ARRIVED
             if _is_silent(tx, evidence):
                 evidence = replace(evidence, status=domain.OVERDUE)
             if offer["is_settled"] or source:
@@ -127,7 +125,7 @@ def move_to_cases(
     has_moved = False
     for evidence, content in store.list_of_filed_draft(tx.session, tx.ciphers.evidence, draft, applicant, item.code):
         need = needs.get(evidence.document)
-        if need is None or need.item not in filed or evidence.status not in _ARRIVED:
+        if need is None or need.item not in filed or evidence.status not in domain.ARRIVED:
             continue
         number, code = filed[need.item].number, need.document.source.document
         if not _is_current(tx, need, evidence, content) or load_subject(tx, number).is_for_other:

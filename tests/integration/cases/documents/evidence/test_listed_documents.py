@@ -24,6 +24,7 @@ from services.cases.catalogue.source.file_validation import check_files
 from services.cases.documents.evidence import listed_documents, store
 from services.cases.item_editing.linking import commands as linking
 from tests.support.cases.bundles import bundle_source
+from tests.support.cases.erasures import erase
 from tests.support.cases.library import OFFICER, Applicant, LibraryDriver, guide
 from tests.support.cases.record_evidence import list_readers, list_stand_ins
 from tests.support.cases.registries import serving
@@ -182,6 +183,28 @@ def test_in_a_case_an_export_and_a_package_only_the_person_and_the_department_re
     for actor in (*others.values(), replace(archive, department="tax")):
         with pytest.raises((NotPermitted, NotFound)):
             ann.call("export_case", number, actor=actor)
+
+
+def test_the_list_of_consents_shows_a_picked_documents_last_day_only_to_its_readers(city, change_response):
+    change_response(lambda response: response["documents"][0].update(valid_until="2090-05-06"))
+    ann = pick_first(fetch_list(city))
+    ann.file()
+    for actor, last_day in ((ann.citizen, "2090-05-06"), (replace(ann.citizen, acr=2), None)):
+        (consent,) = ann.call("list_own_evidence", None, 20, actor=actor)["items"]
+        assert (consent["status"], consent["valid_until"]) == ("used", last_day)
+
+
+def test_erasing_an_answer_erases_it_in_the_picked_document_too(city):
+    ann = Applicant(city, "placed", acr=3)
+    ann.call("save_draft", ann.draft, None, {"site": HOME}, None)
+    pick_first(fetch_list(city, person=ann))
+    ann.call("object_to_evidence", {"draft": ann.draft}, "m-0", ["area"])
+    number = ann.file()
+    ann.call("act_on_case", number, "not_accept", "材料不符", actor=OFFICER)
+    targets = ann.call("get_erasures", number, actor=SUPERVISOR)["targets"]
+    erase(ann, number, next(target["key"] for target in targets if target["texts"] == [HOME]), SUPERVISOR)
+    package = ann.call("export_case", number, actor=SUPERVISOR)
+    assert (shows(HOME, package), shows("DEMO-0001", package)) == (False, True)
 
 
 def test_an_objection_to_a_picked_document_is_read_like_it(city):

@@ -21,6 +21,7 @@ from services.cases.documents.evidence.source_requests_and_history import LIMIT
 from services.cases.documents.results import store as results
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import objections
 from tests.support.cases.driver import NOW
 from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, HANDLER, SOURCE, Hall
 from tests.support.cases.transactions import ID_NUMBER, transaction
@@ -379,6 +380,18 @@ def test_used_evidence_that_is_still_valid_is_reused_for_the_next_case(hall):
     assert taken["status"] == "provided"
     assert (hall.seen(again)["origin"], hall.seen(again)["fields"]) == ("evidence", FIELDS)
     assert hall.events(taken["id"]) == []
+
+
+def test_after_an_objection_to_a_reused_copy_the_source_is_asked_again(hall):
+    number, known = hall.asked()
+    hall.answer(known, number, valid_until="2027-03-01")
+    hall.decide(number, "use")
+    again = hall.file()
+    hall.consent(again)
+    with hall.database.transaction() as session:
+        tx = transaction(session, hall.citizen, catalogue=CATALOGUE, now=NOW)
+        objections.object_to_evidence(tx, {"number": again}, DOCUMENT, [], "地址不对")
+    assert hall.consent(hall.file())["status"] == "asked"
 
 
 def test_expired_evidence_or_that_of_another_person_is_requested_again(hall):

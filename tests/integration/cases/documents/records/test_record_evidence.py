@@ -17,6 +17,7 @@ from services.cases.catalogue.source.file_reader import ItemFile
 from services.cases.catalogue.source.joint_proposal import complete
 from tests.support.cases.additions import API_OFFICER
 from tests.support.cases.bundles import bundle_source
+from tests.support.cases.erasures import erase, find_key
 from tests.support.cases.linking import SUPERVISOR, guide
 from tests.support.cases.record_evidence import (
     BALANCE,
@@ -165,6 +166,15 @@ def test_the_first_page_asks_for_consent_before_the_question_that_the_record_ans
     assert "已根据您的“住房公积金缴存记录”填好" in page
 
 
+def test_erasing_a_prefilled_answer_erases_it_in_the_record_too(person):
+    number = person.submit(person.fetch())
+    person.act(number, "not_accept", note="材料不符")
+    erase(person, number, find_key(person, number, EMPLOYER))
+    package = person.call("export_case", number, actor=SUPERVISOR)
+    assert (EMPLOYER in str(package), shows_balance(package)) == (False, True)
+    assert EMPLOYER not in person.open(f"/cases/{number}")
+
+
 def test_a_typed_answer_stays(person):
     draft = person.fetch(last_employer="我写的单位")
     assert person.call("get_draft", draft)["draft"]["form"]["last_employer"] == "我写的单位"
@@ -205,7 +215,10 @@ def test_whatever_does_not_arrive_leads_to_the_upload(retiree, register, trouble
         retiree.run_worker()
     offer = retiree.read_offer(draft)
     assert offer["evidence"]["status"] == {"not-found": "not-found", "silence": "overdue"}.get(trouble, "needs-citizen")
-    assert retiree.read_offer(draft, replace(retiree.citizen, acr=2)) is None
+    level_2 = replace(retiree.citizen, acr=2)
+    assert retiree.read_offer(draft, level_2) is None
+    assert len(retiree.call("list_own_evidence", None, 20, True)["items"]) == 1
+    assert retiree.call("list_own_evidence", None, 20, True, actor=level_2)["items"] == []
     assert retiree.call("get_draft", draft)["documents"]["missing"] == ["m-0", "m-1"]
     retiree.upload({"draft": draft}, "m-1")
     assert retiree.call("list_evidence", retiree.submit(draft))["items"] == []
