@@ -33,6 +33,8 @@ OTHER_KEYS = {
     # a key under another name
     "services/cases/casework/consultations/store.py": {"CAST[]"},
     "services/notify/sender/rejected_templates.py": {"2"},
+    # a row number
+    "services/cases/core/holdings/earlier_approvals.py": {"age"},
     # the index in an array
     "services/cases/integrations/legacy_import/store.py": {"place"},
     "services/notify/deliveries.py": {"place"},

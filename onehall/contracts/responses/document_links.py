@@ -1,36 +1,18 @@
 """The names of materials with their proposed or confirmed links to document types."""
 
-from typing import Final, Literal, TypedDict, get_args
+from collections.abc import Sequence
+from typing import Any, Final, Literal, TypedDict, get_args
 
 from onehall.contracts.questions.form import Holder
 
 LinkState = Literal["sure", "unsure", "unknown", "confirmed"]
 LINK_STATES: Final[tuple[LinkState, ...]] = get_args(LinkState)
 MAX_TYPE_NAME: Final = 60
-MAX_PARTS: Final = 8
-MAX_PART_NAME: Final = 80
 
 
 class LinkedService(TypedDict):
     code: str
     name: str
-
-
-class LinkPart(TypedDict):
-    """One of the documents of a compound material. Without `types`, it stays an upload."""
-
-    name: str
-    types: list[str]
-    holder: Holder
-
-
-class LinkSituation(TypedDict):
-    """A service without situations has one, whose code and name are empty."""
-
-    code: str
-    name: str
-    is_own: bool
-    """Whether the document is the filer's in it."""
 
 
 class LinkRow(TypedDict):
@@ -42,8 +24,8 @@ class LinkRow(TypedDict):
     types: list[str]
     new_type: str
     holder: Holder
-    parts: list[LinkPart]
-    situations: list[LinkSituation]
+    parts: Sequence[Any]
+    situations: Sequence[Any]
     """Only a row of one service has them, and only where it may be the filer's document or somebody else's."""
     materials: int
     services: list[LinkedService]

@@ -34,6 +34,7 @@ documents:
 result:
   name: 补助核定书
   form: payment
+  once_per: period
   fields: [own]
   asks:
     pay: {title: 补助金额, kind: amount, product: [own, rate], convert_units: true, max: 20000}

@@ -14,7 +14,7 @@ WORD = st.sampled_from(["case", "submitted", "a", "b-c", "511602", "-"])
 @pytest.mark.parametrize("kind", TYPES)
 def test_empty_filter_matches_every_subscribable_type_but_questions_and_returns(kind):
     key = f"{kind}.civil-affairs.511602.payment.elderly-card"
-    assert matches(EventFilter().patterns, key) != kind.startswith(("question.", "step.", "collection."))
+    assert matches(EventFilter().patterns, key) != kind.startswith(("question.", "step.", "collection.", "work."))
 
 
 def test_empty_filter_matches_every_case_event():

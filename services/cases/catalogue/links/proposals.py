@@ -10,8 +10,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Final
 
+from chassis.domain.responses.document_links import MAX_PARTS
 from onehall.contracts.questions.form import ID_CARD, Holder
-from onehall.contracts.responses.document_links import MAX_PARTS
 from services.cases.catalogue.document_kinds import DocumentType, shipped_types
 from services.cases.catalogue.links.model import Link, Part, can_be_split, normalize
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from chassis.domain.responses.document_links import LinkPart
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.questions.form import Holder
-from onehall.contracts.responses.document_links import LinkPart
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.links.model import Link, Part, Target
 from services.cases.core.transaction import Transaction

@@ -38,7 +38,7 @@ SIBLINGS = [
 
 def responses(items=SIBLINGS):
     catalogue = Catalogue(items)
-    service = SimpleNamespace(catalogue=catalogue, city=make_city(), places=PLACES)
+    service = SimpleNamespace(catalogue=catalogue, city=make_city(), places=PLACES, _search_records=lambda *_: [])
 
     def list_items(*args):
         kwargs = args[-1] if isinstance(args[-1], dict) else {}

@@ -99,6 +99,7 @@ def test_a_disputed_link_signs_nobody_in(wechat):
 
 
 @pytest.mark.parametrize("client", ["web", "app", "rp-test"])
+@pytest.mark.attack("somebody holds an unlocked phone, and signs in with its WeChat")
 def test_all_tokens_have_level_2_at_most_also_when_refreshed(driver, person, client):
     tokens = driver.tokens(client)
     refreshed = driver.refresh(client, tokens["refresh_token"]).json

@@ -80,7 +80,7 @@ def test_an_officer_sees_the_departments_subscriptions_in_words():
 def test_the_wildcard_is_shown_with_what_it_leaves_out(path):
     _, client = department(SUBSCRIPTION | {"filter": WILDCARD})
     left_out = client.get(path).text.partition("Every event except: ")[2].partition("<")[0]
-    assert left_out.count(",") == 4
+    assert left_out.count(",") == 5
     assert "question" in left_out.lower()
 
 

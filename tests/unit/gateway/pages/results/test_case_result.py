@@ -249,7 +249,7 @@ def test_a_code_is_posted_by_who_types_it_in():
     rpc, gateway = client_with(get_verification=VERIFIED)
     page = gateway.post("/verify", data={"code": " 2345 6789 WXYZ abcd "})
     assert page.status_code == 200
-    assert rpc.calls[-1] == ("cases.get_verification", ("2345 6789 WXYZ abcd",), None)
+    assert rpc.calls[-1] == ("cases.get_verification", ("2345 6789 WXYZ abcd", {"with_notices": True}), None)
     assert "张**" in page.text
     assert "ab" * 32 in page.text
     again = gateway.post("/verify?lang=zh-Hant", data={"code": re.findall(r'name="code" value="([^"]*)"', page.text)})
