@@ -45,6 +45,7 @@ NOT_TYPED = OF_QUESTIONS | {
     *("close", "demo", "newer", "outcome", "rate", "remove", "reply", "show", "sure", "use-colour"),
     *("confirm", "form", "situations", "state", "tick_all"),
     *("no_link", "publish", "resume", "revisit", "stop", "take_back"),
+    *("asks_situations", "chat", "split"),
 }
 """The names of hidden fields and buttons on our pages. Nobody has typed their values, so they are not shown to people
 as something that they have typed."""

@@ -142,7 +142,7 @@ def merged(items: Iterable[PartItem]) -> list[dict[str, Any]]:
                 "items": [{"item": item["code"], "item_name": item["name"]}],
             }
             if "part_of" in own:
-                own["part_of"] = joint_code(codes, own["part_of"])
+                own["part_of"] = joint_code(codes, each["part_of"])
             if own.pop("own_in", None):
                 # the answers are not known yet, and the joint form has other names for situations
                 own = _without(own, "holder", "is_own_id", "is_representative_id")

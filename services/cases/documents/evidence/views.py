@@ -68,7 +68,7 @@ def evidence_view(
     shown without the content, too. One to a record is left to `record_documents`, and one to an entry of a
     list to `listed_documents`.
     """
-    view = {
+    view: dict[str, Any] = {
         "id": evidence.id,
         "document": evidence.document,
         "paper": evidence.paper,

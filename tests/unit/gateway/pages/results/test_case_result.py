@@ -254,7 +254,7 @@ def test_a_code_is_posted_by_who_types_it_in():
     assert "ab" * 32 in page.text
     again = gateway.post("/verify?lang=zh-Hant", data={"code": re.findall(r'name="code" value="([^"]*)"', page.text)})
     assert again.headers["content-language"] == "zh-Hant"
-    assert rpc.of("cases.get_verification") == [("2345 6789 WXYZ abcd",)] * 2
+    assert rpc.of("cases.get_verification") == [("2345 6789 WXYZ abcd", {"with_notices": True})] * 2
 
 
 @pytest.mark.parametrize("status", ["valid", "expired", "superseded", "revoked"])
