@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.domain import department_codes, places_file
-from onehall.contracts.city import Department, Directory, Hall, Line, OpeningHours, Region, Text
+from onehall.contracts.city import Department, Directory, Hall, Line, OpeningHours, Region, Text, office_code
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import succession, translations
@@ -63,6 +63,9 @@ def of_demo() -> Directory:
     ]
     departments = [{"code": code, "name": department_codes.name_of(code)} for code in _DEMO_DEPARTMENTS]
     departments.append({"code": "housing-fund", "name": dict(_DEMO_FUND)})
+    # The fund has no staff in the demo, so nobody would answer a message to it.
+    fund = {"department": "housing-fund", "region": "511602", "only_issues": True}
+    directory["offices"].append({"code": office_code("housing-fund", "511602"), **fund})
     return with_implied(directory | {"departments": translations.without_derived(departments)}, {})
 
 

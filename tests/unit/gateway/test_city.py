@@ -11,6 +11,7 @@ from gateway.i18n import CATALOGUES
 from gateway.rpc.calls import Call, Calls, InternalError
 from gateway.usecases.message_routing import list_recipients
 from onehall.contracts.errors import ServiceUnavailable
+from services.cases.city import directory
 from tests.support.gateway.city import make_city, named, set_city
 from tests.support.gateway.department_messages import THREAD
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
@@ -81,6 +82,12 @@ def set_departments() -> None:
 def test_messages_go_to_open_departments_that_have_staff_here() -> None:
     set_departments()
     assert list_recipients(["gone", "archives"]) == ["archives", "housing"]
+
+
+def test_no_message_goes_to_the_demos_fund_which_has_no_staff() -> None:
+    set_city(**directory.for_readers(directory.of_demo()))
+    assert "civil-affairs" in list_recipients()
+    assert "housing-fund" not in list_recipients()
 
 
 @pytest.mark.parametrize(
