@@ -20,6 +20,8 @@ _LOOK_UP: Final = re.compile(
     r"|\b(?:check|see|view|look|up|print|download|proof|records?|statement|history|balance|account|status|payments?"
     r"|contributions?|much)\b"
 )
+_MONEY_ON_CARD: Final = re.compile("(?:医保|社保|社会保障)卡(?=.*余额|(?:里|还[有剩]).*钱)")
+"""People name the account of their medical insurance after the card with which they pay from it."""
 
 
 def has_look_up_words(query: str) -> bool:
@@ -29,7 +31,8 @@ def has_look_up_words(query: str) -> bool:
 
 def find_record_types(query: str, record_types: Iterable[RecordType]) -> list[str]:
     """Return the codes of the types that a search asks for."""
-    subject = _LOOK_UP.sub(" ", without_question_words(fold(query)))
+    words = _MONEY_ON_CARD.sub("医保", fold(query))
+    subject = _LOOK_UP.sub(" ", without_question_words(words))
     asked = set(grams(subject))
     found = []
     for record_type in record_types:

@@ -275,6 +275,8 @@ def test_help_for_older_people_is_listed_under_old_age():
     [
         (["provident-fund"], "公积金余额,查公积金,我的公積金還有多少錢,住房公积金缴存证明,provident fund balance"),
         (["medical-insurance"], "医保余额,医保个人账户,怎么查医保参保状态,medical insurance balance"),
+        (["medical-insurance"], "医保卡余额,社保卡余额查询,医保卡里还有多少钱"),
+        ([], "社保卡里的钱怎么取,医保卡丢了,社保卡多少钱"),
         (["social-insurance"], "社保缴费记录,社保证明,打印社保流水,养老保险交了多少年,社保个人权益记录单"),
         ([], "公积金提取,公积金贷款,社保卡,医保报销,社保转移,余额,证明,无犯罪记录证明,正常,fund a shop"),
     ],
