@@ -15,6 +15,7 @@ from services.cases.catalogue import district_selection, home_page, launch_readi
 from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.item_grouping import Folding
+from services.cases.catalogue.record_rules import list_rules
 from services.cases.catalogue.validation.unprovided_documents import list_unprovided
 from services.cases.city import store as city_store
 from services.cases.city.cross_region import issuing_authority
@@ -149,7 +150,7 @@ class CatalogueEntrypoints(CasesBase):
     def _item_view(self, catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
         described = with_blank_forms(joint_documents.shown(catalogue, item), catalogue.blank_forms)
         described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
-        if item.is_online and list_linked(catalogue, item):
+        if item.is_online and (list_rules(item.description) or list_linked(catalogue, item)):
             with self.transaction() as tx:
                 described = described | {"spared": list_spared(tx, item)}
         if item.online_forms:

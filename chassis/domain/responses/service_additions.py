@@ -1,6 +1,6 @@
 """What staff read and send when they add to imported services."""
 
-from typing import Final, Literal, TypedDict
+from typing import Final, Literal, NotRequired, TypedDict
 
 from chassis.domain.responses import LanguageText
 
@@ -66,6 +66,8 @@ class ServiceAdditions(TypedDict):
     """How the library's form differs from the kept one."""
     questions: list[FormEntry]
     rows: list[FormEntry]
+    record: NotRequired[LanguageText | None]
+    """The name of the record that the form uses."""
     effect: EffectView | None
     replaceable: dict[str, LanguageText]
     photos: dict[str, LanguageText]

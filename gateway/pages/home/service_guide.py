@@ -140,7 +140,8 @@ class ServiceGuide:
                 lists.unprovided.append(document)
             elif document.get("source", "applicant") == "applicant":
                 lists.brought.append(document)
-            else:
+            elif "record" not in document or document["code"] in self.item.get("spared", ()):
+                # a record is promised only if its register serves applications
                 lists.fetched.append(document)
         return lists
 

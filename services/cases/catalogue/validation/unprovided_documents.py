@@ -31,6 +31,9 @@ def list_warnings(new: Sequence[dict[str, Any]], others: Sequence[dict[str, Any]
 def _is_provided(document: Document, item: ServiceItem, catalogue: Catalogue) -> bool:
     if document.source == "applicant":
         return True
+    if "record" in document.described and not document.is_required:
+        # without it, the officer only sees "not checked"
+        return True
     can_be_searched = document.source == "department" and bool(document.keys)
     for code in document.proofs:
         kind = catalogue.document_kinds.get(code, {})

@@ -6,9 +6,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain.responses import LanguageText
 from chassis.domain.responses.service_additions import Choices, EffectView, FormChange, FormEntry, ServiceAdditions
 from services.cases.catalogue.additions.model import NO_ADDITIONS, ReadyForm
+from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.form_library import load_library
+from services.cases.catalogue.record_rules import TYPE_PREFIX
 from services.cases.catalogue.source.additions_compiler import list_differing_effects, list_lapsed
 from services.cases.catalogue.source.document_compiler import in_long_form, short_hash
 from services.cases.catalogue.source.result_links import with_family
@@ -50,6 +53,7 @@ def get_additions(tx: Transaction, code: str, form_code: str | None = None) -> S
         changes=list_changes(kept),
         questions=_describe_entries(form, form.questions) if form else [],
         rows=_describe_entries(form, form.rows) if form else [],
+        record=_name_record(form),
         effect=_describe_effect(guide, form),
         replaceable={document.code: document.name for document in guide.item.documents if document.code in replaceable},
         photos=list_photos(guide),
@@ -92,7 +96,13 @@ def list_changes(kept: ReadyForm | None) -> list[FormChange]:
             changes.append(FormChange(kind="changed", title=title))
     if kept.result | {"asks": None} != newest.result | {"asks": None}:
         changes.append(FormChange(kind="changed", title=in_all_languages(newest.result["name"])))
+    if kept.record != newest.record and (name := _name_record(newest)):
+        changes.append(FormChange(kind="changed" if kept.record else "added", title=name))
     return changes
+
+
+def _name_record(form: ReadyForm | None) -> LanguageText | None:
+    return shipped_types()[TYPE_PREFIX + form.record["type"]].name if form and form.record else None
 
 
 def _describe_entries(form: ReadyForm, questions: Mapping[str, dict[str, Any]]) -> list[FormEntry]:

@@ -3,18 +3,23 @@
 import json
 import re
 import uuid
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from gateway.i18n import CATALOGUES
 from gateway.pages.filing import document_offers
+from gateway.pages.home.service_guide import ServiceGuide
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, StepUpRequired
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, StepUpRequired
 from onehall.contracts.records.protocol import Period
+from services.cases.catalogue.form_library import load_library
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_reader import ItemFile
 from services.cases.catalogue.source.joint_proposal import complete
+from services.cases.item_editing.additions.queries import list_changes
 from tests.support.cases.additions import API_OFFICER
 from tests.support.cases.bundles import bundle_source
 from tests.support.cases.erasures import erase, find_key
@@ -100,6 +105,41 @@ def test_in_a_case_and_its_package_only_the_person_and_the_department_read(perso
     for actor in (*others.values(), replace(archive, department="tax")):
         with pytest.raises((NotPermitted, NotFound)):
             person.call("export_case", number, actor=actor)
+
+
+def test_no_view_of_a_case_shows_its_record_or_balance_to_anybody_else(person):
+    number = person.submit(person.fetch())
+    person.call("object_to_evidence", {"number": number}, person.record, ["balance"], f"不是{BALANCE}")
+    staff = {
+        "clerk": Actor("carol", "hall", "hall", roles=("clerk",)),
+        "another department": replace(SUPERVISOR, department="tax"),
+        "operator": Actor("olga", "web", roles=("operator", "auditor")),
+        "program": Actor("feed", "feed", department="agriculture", scopes=("cases",)),
+        "system without the case": Actor("erp", "erp", department="agriculture", scopes=("cases:work",)),
+        "another person": replace(person.citizen, subject="eve"),
+    }
+    views = [
+        ("list_evidence", number),
+        ("get_case", number),
+        ("list_documents", {"number": number}),
+        ("get_result_draft", number),
+        ("get_disputable", {"number": number}, person.record),
+        ("list_own_evidence", None, 20),
+        ("list_own_objections",),
+    ]
+
+    def list_showing(actor):
+        showing = []
+        for view in views:
+            with suppress(ActionNotAllowed, NotPermitted, NotFound, StepUpRequired):
+                if shows_balance(person.call(*view, actor=actor)):
+                    showing.append(view[0])
+        return showing
+
+    assert {"list_evidence", "get_result_draft"} <= set(list_showing(SUPERVISOR))
+    assert {"list_evidence", "get_disputable", "list_own_objections"} <= set(list_showing(person.citizen))
+    others = list_stand_ins(person) | staff
+    assert {who: list_showing(actor) for who, actor in others.items()} == {who: [] for who in others}
 
 
 def test_in_a_bundle_a_record_joins_only_its_own_part(person):
@@ -188,6 +228,23 @@ def test_a_register_serves_applications_only_once_it_is_enabled(person, register
     assert person.read_offer(draft) is None
     with pytest.raises(InvalidInput, match=r"evidence\.choice"):
         person.consent(draft)
+
+
+def test_the_guide_promises_a_record_only_if_its_register_serves_applications(person, register):
+    assert "我们替您取，不用您带：住房公积金缴存记录" in person.open("/items/plain")
+    assert "同意调取后免提交" in person.open("/items/linked")
+    person.connect(register.url, for_applications=False)
+    assert person.call("get_item", "linked")["spared"] == {}
+    item = person.call("get_item", "plain")
+    lists = ServiceGuide(item, [], CATALOGUES["zh-Hans"]).split_documents(item["documents"])
+    assert lists.fetched == lists.unprovided == []
+
+
+def test_a_department_learns_that_a_form_uses_a_record_also_if_its_copy_is_older(person):
+    assert "还会调取“住房公积金缴存记录”" in person.open("/department/additions/plain")
+    form = load_library()["fund-withdrawal-closing"].form
+    (change,) = list_changes(replace(form, record={}))
+    assert (change["kind"], change["title"]["zh-Hans"]) == ("added", "住房公积金缴存记录")
 
 
 def test_a_linked_record_spares_its_material_for_one_case(retiree):
