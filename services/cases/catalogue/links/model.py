@@ -35,7 +35,6 @@ Effects = tuple[tuple[str, Effect], ...]
 
 ALL_ITEMS: Final = ""
 WHOLE_SERVICE: Final = ""
-_OF_ORGANISATIONS: Final = re.compile("营业执照|法人证书|法定代表人")
 _OF_ANOTHER_REPRESENTATIVE: Final = re.compile("变更|更换|换届|任职|设立|成立|开办|筹[设建]|合并|分立|改制|重组|名称")
 """In such a service, 法定代表人 may be a new one, or that of a body which does not exist yet."""
 _PHOTO: Final = re.compile("照片|相片|[寸冠彩件]照")
@@ -65,6 +64,12 @@ class Link:
     @property
     def spares_upload(self) -> bool:
         return self.may_be_filers or (self.holder == "agent" and bool(self.types))
+
+    def has_counterpart(self, part: Part) -> bool:
+        """Return whether this is the applicant's document, and the other party's is a part too. Then one cannot stand
+        for both."""
+        of_others = {code for other in self.parts if other.holder in ("spouse", "other") for code in other.types}
+        return part.holder == "applicant" and not of_others.isdisjoint(part.types)
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,7 +121,7 @@ class ServiceContext:
     parties: tuple[tuple[str, Parties], ...]
     """Pairs of a situation's code and its parties, or one pair for the `WHOLE_SERVICE`."""
     is_for_persons: bool
-    is_for_organisations: bool
+    """Otherwise organisations may apply, and a personal certificate may be that of one of their staff."""
     situation_names: Mapping[str, str] = field(default_factory=dict, compare=False)
     may_change_representative: frozenset[str] = frozenset()
     """The situations in which the legal representative may be another than today's."""
@@ -126,7 +131,6 @@ class ServiceContext:
     @classmethod
     def of(cls, source: Mapping[str, Any]) -> ServiceContext:
         audience = source.get("audience", "individual")
-        mentions_company = audience == "any" and _OF_ORGANISATIONS.search(str(source.get("documents"))) is not None
         names = {entry["code"]: material_name(entry) for entry in source.get("situations", ())}
         changing = set()
         for code, situation in (names or {WHOLE_SERVICE: ""}).items():
@@ -136,7 +140,6 @@ class ServiceContext:
             item=source["code"],
             parties=tuple(find_parties(source).items()),
             is_for_persons=audience == "individual",
-            is_for_organisations=audience == "organisation" or mentions_company,
             situation_names=names,
             may_change_representative=frozenset(changing),
         )
@@ -166,7 +169,7 @@ class ServiceContext:
         held_by = _list_holders(link)
         if held_by == {"company"}:
             return self.is_for_persons
-        return self.is_for_organisations and held_by == {"person"} and ID_CARD not in link.types
+        return not self.is_for_persons and held_by == {"person"} and ID_CARD not in link.types
 
     def list_own_situations(self, name: str, link: Link) -> list[str]:
         """Return the situations in which a link to the applicant's document means that of whoever files.
@@ -195,14 +198,14 @@ class ServiceContext:
 
     def list_part_links(self, link: Link) -> list[tuple[Part, Link]]:
         """Return each part with its link as it applies here."""
-        of_others = {code for part in link.parts if part.holder in ("spouse", "other") for code in part.types}
         found = []
         for part in link.parts:
-            own_in = link.own_in
-            if not own_in and part.holder == "applicant" and of_others.intersection(part.types):
-                # the other party's document is a part of its own, so one does not stand for both
-                own_in = tuple(code for code, _ in self.parties)
-            found.append((part, self.limit(part.name, replace(part.link, own_in=own_in))))
+            own = replace(part.link, own_in=link.own_in)
+            # Without a sure situation only the item's own link applies, so somebody has read the service.
+            is_read = not self._list_sure_situations(part.name, own)
+            if is_read and not link.own_in and link.has_counterpart(part):
+                own = replace(own, own_in=tuple(code for code, _ in self.parties))
+            found.append((part, self.limit(part.name, own)))
         return found
 
     def limit(self, name: str, link: Link) -> Link:

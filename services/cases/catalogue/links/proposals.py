@@ -129,7 +129,8 @@ class Proposer:
         named: list[str] = []
         for segment in filter(None, _AND.split(text.replace("以及", "及"))):
             if both := _BOTH.match(segment):
-                named += ["申请人本人", "配偶" if both[1] else "对方"]
+                # not 申请人, which would make the holder sure even in a service about a death
+                named += ["本人", "配偶" if both[1] else "对方"]
                 document = segment[both.end() :]
             else:
                 owner, document = self._split_owner(segment)

@@ -87,24 +87,28 @@ def _split(link: Link, service: ServiceContext, links: Links) -> Meaning:
 
 
 def _read_link(name: str, link: Link | None, service: ServiceContext, links: Links) -> Meaning:
-    if link and not link.types:
+    if link is None:
+        is_own_id = document_name_detection.is_own_id(name) and not service.needs_own_link(name, _OWN_ID)
+        meaning = _read_applicants_link(name, _OWN_ID, service, links) if is_own_id else Meaning()
+        return replace(meaning, link=None)
+    if not link.types:
         return Meaning()
-    plain = replace(link, own_in=()) if link else None
-    if link and link.is_representative_id and links.may_limit_to_situations and not links.is_upgrading:
-        situations = service.list_own_situations(name, link)
-        own_in = tuple(situations) if len(situations) < len(service.parties) else ()
-        return Meaning(plain, own_in=own_in, is_representative_id=bool(situations))
-    if link and link.holder != "applicant":
+    if link.holder == "applicant":
+        return _read_applicants_link(name, link, service, links)
+    plain = replace(link, own_in=())
+    if not link.is_representative_id or not links.may_limit_to_situations or links.is_upgrading:
         return Meaning(plain)
-    if link is None and (not document_name_detection.is_own_id(name) or service.needs_own_link(name, _OWN_ID)):
-        return Meaning()
-    own = link or _OWN_ID
-    situations = service.list_own_situations(name, own)
+    situations = service.list_own_situations(name, link)
+    own_in = tuple(situations) if len(situations) < len(service.parties) else ()
+    return Meaning(plain, own_in=own_in, is_representative_id=bool(situations))
+
+
+def _read_applicants_link(name: str, link: Link, service: ServiceContext, links: Links) -> Meaning:
+    meaning = Meaning(replace(link, own_in=()), is_own_id=ID_CARD in link.types)
+    situations = service.list_own_situations(name, link)
     if len(situations) == len(service.parties):
-        return Meaning(plain, ID_CARD in own.types)
-    if not links.may_limit_to_situations:
-        return Meaning()
-    return Meaning(plain, ID_CARD in own.types, tuple(situations))
+        return meaning
+    return replace(meaning, own_in=tuple(situations)) if links.may_limit_to_situations else Meaning()
 
 
 def _read_written(name: str, own: Mapping[str, Any], service: ServiceContext, links: Links) -> Meaning:

@@ -243,18 +243,24 @@ class _Builder:
 
     def _extend_to_parts(self, item: Mapping[str, Any]) -> None:
         """What is recorded under a compound material counts for each part, in the same way and from the same time."""
-        wholes = {entry["code"]: entry["part_of"] for entry in item.get("documents", ()) if "part_of" in entry}
-        for way, records in self._records.items() if wholes else ():
+        parts = [entry for entry in item.get("documents", ()) if "part_of" in entry]
+        if not parts:
+            return
+        for way, records in self._records.items():
             if not records or way.category not in _PROVIDES_PARTS:
                 continue
             extended = dict(records)
-            for code, whole in wholes.items():
-                if whole in records and not self._is_overruled(way, whole):
+            for part in parts:
+                code, whole = part["code"], part["part_of"]
+                if whole in records and not self._is_overruled(way, whole, code):
                     extended[code] = max(records[whole], records.get(code, records[whole]))
             self._records[way] = extended
 
-    def _is_overruled(self, way: Way, code: str) -> bool:
-        return way.category is Category.ABSENT and code in self._facts.demanded
+    def _is_overruled(self, way: Way, whole: str, part: str) -> bool:
+        """Staff who request a document no longer accept the applicant's word for it."""
+        if way.category is Category.ABSENT:
+            return whole in self._facts.demanded
+        return way.category is Category.DECLARED and part in self._facts.demanded
 
     def _list_requested(self, item: Mapping[str, Any]) -> tuple[str, ...]:
         request = self._facts.request

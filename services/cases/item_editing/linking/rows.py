@@ -101,13 +101,16 @@ def list_rows(materials: Iterable[Material], links: Links) -> list[Row]:
 
 def _list_own_situations(name: str, link: Link, service: ServiceContext) -> list[str]:
     """Of a compound material, return those in which every part that may be the filer's is theirs."""
-    links = [(name, link)]
-    if link.parts:
-        links = [(part.name, own) for part, own in service.list_part_links(link) if part.link.may_be_filers]
-    if not links or not all(own.may_be_filers for _, own in links):
+    if not link.may_be_filers:
         return []
-    owns = [service.list_own_situations(own_name, own) for own_name, own in links]
-    return [code for code in owns[0] if all(code in codes for codes in owns)]
+    if not link.parts:
+        return service.list_own_situations(name, link)
+    situations = [code for code, _ in service.parties]
+    for part, limited in service.list_part_links(link):
+        if part.link.may_be_filers:
+            own = _list_own_situations(part.name, limited, service)
+            situations = [code for code in situations if code in own]
+    return situations
 
 
 def _ask_for_situations(material: Material, key: _Key, links: Links) -> _Key | None:

@@ -38,13 +38,13 @@ LICENCE = {
 BUS_CARD = {"effect": "decides", "fields": ["full_name", "registered_address"]}
 AUTOMATIC = {"automatic": {"assurance": 2}, "result": {"effect": "decides"}}
 GUIDES = [
-    guide("bus", "户口簿", applicant=["registered_address"], **AUTOMATIC | {"result": BUS_CARD}),
-    guide("pass", "社保卡", **AUTOMATIC),
+    guide("bus", "户口簿", audience="individual", applicant=["registered_address"], **AUTOMATIC | {"result": BUS_CARD}),
+    guide("pass", "社保卡", audience="individual", **AUTOMATIC),
     guide("named", "统一社会信用代码证书", applicant=["company_name", "credit_code"], **AUTOMATIC),
     guide("nameless", "统一社会信用代码证书", applicant=["credit_code"], **AUTOMATIC),
-    guide("aid", "户口簿", "社会保障卡"),
+    guide("aid", "户口簿", "社会保障卡", audience="individual"),
     guide("club", "统一社会信用代码证书", "申请人社保卡"),
-    guide("card", "社保卡"),
+    guide("card", "社保卡", audience="individual"),
     guide("others", "配偶户口簿", "申请人身份证", "申请人学历证书"),
     guide("mine", result=LICENCE),
     guide("blasting", "采矿许可证"),
@@ -303,7 +303,7 @@ def test_the_holder_of_several_certificates_chooses_a_valid_one(city):
 
 def test_each_part_of_a_bundle_gets_its_documents(city, tmp_path):
     path = tmp_path / "both.yaml"
-    path.write_text(json.dumps(BUNDLE | {"parts": [{"item": "card"}, {"item": "aid"}]}))
+    path.write_text(json.dumps(BUNDLE | {"audience": "individual", "parts": [{"item": "card"}, {"item": "aid"}]}))
     with city.database.transaction() as session:
         report = check_files([path], [item.description for item in cache.load(session).all()])
     city.apply(publishing.plan_files(city.database, report.files))
@@ -320,8 +320,8 @@ def test_each_part_of_a_bundle_gets_its_documents(city, tmp_path):
 
 def test_an_earlier_file_fits_by_type_and_holder_without_a_confirmed_link(city):
     guides = [
-        guide("before", "广东省居民户口簿", "护照或驾驶证"),
-        guide("after", "户口本", "配偶的户口本", "护照", "驾驶证或护照或居住证"),
+        guide("before", "广东省居民户口簿", "护照或驾驶证", audience="individual"),
+        guide("after", "户口本", "配偶的户口本", "护照", "驾驶证或护照或居住证", audience="individual"),
     ]
     city.publish(*guides)
     ann = Applicant(city, "before")

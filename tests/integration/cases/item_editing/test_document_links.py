@@ -283,7 +283,7 @@ def test_a_sheet_has_parts_and_situations(city, tmp_path):
 
 def test_a_doubtful_situation_is_asked_about_and_stays_an_upload_until_then(city):
     situations = [{"code": "own", "name": "本人申请"}, {"code": "visit", "name": "探亲"}]
-    city.publish(guide("trip", "通行签注", "往来台湾通行证") | {"situations": situations})
+    city.publish(guide("trip", "通行签注", "往来台湾通行证") | {"situations": situations, "audience": "individual"})
     city.run("--confirm-sure")
     assert city.document("trip")["own_in"] == ["own"]
     path, fields = edit(city, "unsure", "往来台湾", "link")

@@ -55,7 +55,7 @@ def list_missing(item, answers=None, **facts):
     ("name", "parts"),
     [
         ("身份证、户口簿原件", [("身份证", "applicant"), ("户口簿", "applicant")]),
-        (COUPLE, [("申请人本人身份证", "applicant"), ("配偶身份证", "spouse")]),
+        (COUPLE, [("本人身份证", "applicant"), ("配偶身份证", "spouse")]),
         ("本人及经办人身份证", [("本人身份证", "applicant"), ("经办人身份证", "agent")]),
         ("结婚证及配偶身份证、户口簿", [("结婚证", "applicant"), ("配偶身份证", "spouse"), ("配偶户口簿", "spouse")]),
         ("户口簿、房东租赁合同及身份证", [("户口簿", "applicant"), ("房东租赁合同", "other"), ("房东身份证", "other")]),
@@ -89,7 +89,7 @@ def test_only_what_is_left_is_missing_and_half_is_never_whole():
     item = compile_linked(COUPLE, name="离婚补贴申领")
     whole, own, spouses = map(Document.of, item["documents"])
     assert (whole.code, whole.is_required, own.part_of, spouses.part_of) == ("one", False, "one", "one")
-    assert list_missing(item) == ["申请人本人身份证", "配偶身份证"]
+    assert list_missing(item) == ["本人身份证", "配偶身份证"]
     assert list_missing(item, is_identified=True) == ["配偶身份证"]
     assert list_missing(item, records={ways.UPLOADED: always([own.code])}) == ["配偶身份证"]
     assert not any(is_same_document(own, other) or is_same_document(other, own) for other in (whole, spouses))
@@ -108,6 +108,31 @@ def test_a_file_under_the_old_code_answers_a_request_for_a_part_only_if_it_is_ne
         records = {ways.UPLOADED: {"one": at + timedelta(days=days)}}
         facts = Facts(records=records, request=Request("", at, (Missing(document=code),)))
         assert build(item, {}, facts).requested == requested
+
+
+def test_a_declaration_under_the_old_code_does_not_answer_a_request_for_a_part():
+    item = compile_linked(COUPLE)
+    code = item["documents"][2]["code"]
+    request = Request("", datetime(2027, 1, 4, tzinfo=UTC), (Missing(document=code),))
+    checklist = build(item, {}, Facts(records={ways.DECLARED: always(["one"])}, request=request, demanded={code}))
+    assert (checklist.requested, checklist.missing) == ((code,), [code])
+
+
+@pytest.mark.parametrize("material", [COUPLE, "本人及配偶身份证"])
+def test_the_citys_split_waives_no_card_in_a_doubtful_situation(material):
+    item = compile_linked(material, target="", situations=SITUATIONS)
+    assert list_missing(item, {"situation": "own"}, is_identified=True) == ["配偶身份证"]
+    assert list_missing(item, {"situation": "dead"}, is_identified=True) == ["本人身份证", "配偶身份证"]
+    assert len(compile_linked(material, target="", name="丧葬费申领")["documents"]) == 1
+
+
+@pytest.mark.parametrize(("audience", "state"), [("individual", "sure"), ("any", "unsure"), ("organisation", "unsure")])
+def test_a_personal_certificate_is_doubtful_wherever_organisations_may_apply(audience, state):
+    (row,) = list_rows(list_materials(source_of("驾驶证", audience=audience), {}), Links())
+    assert row.state == state
+    for target, is_linked in (("", state == "sure"), ("aa", True)):
+        (document,) = compile_linked("驾驶证", target=target, audience=audience)["documents"]
+        assert ("holder" in document) is is_linked
 
 
 def test_a_material_stays_whole_where_no_part_can_be_spared():

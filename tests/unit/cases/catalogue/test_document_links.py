@@ -109,7 +109,8 @@ def test_a_source_wins_over_an_items_link_and_that_over_the_citys():
     ],
 )
 def test_the_citys_link_does_not_apply_where_the_name_may_mean_somebody_else(name, source):
-    assert compile_document(name).holder == "applicant"
+    audience = "organisation" if name == "营业执照" else "individual"
+    assert compile_document(name, audience=audience).holder == "applicant"
     assert compile_document(name, **source).holder is None
 
 
@@ -204,8 +205,8 @@ def test_what_was_fetched_for_the_applicant_does_not_stand_for_a_dead_persons_do
 
 
 def test_an_earlier_file_fits_the_same_type_and_holder():
-    filed = compile_document("四川省居民户口簿")
-    assert is_same_document(filed, compile_document("户口本"))
+    filed = compile_document("四川省居民户口簿", audience="individual")
+    assert is_same_document(filed, compile_document("户口本", audience="individual"))
     assert not is_same_document(filed, compile_document("配偶户口簿"))
     assert not is_same_document(compile_document("父亲身份证"), compile_document("母亲身份证"))
-    assert is_same_document(compile_document("户口本", {}), compile_document("户口本"))
+    assert is_same_document(compile_document("户口本", {}), compile_document("户口本", audience="individual"))

@@ -24,7 +24,7 @@ GUIDE = {"department": "civil-affairs", "region": "511602", "promised_days": 5, 
 GUIDE |= {"name": "办证", "generated": True, "audience": "any"}
 LINKS = {
     Target("居民身份证"): Link(("resident-identity-card",), "applicant"),
-    Target("残疾人证"): Link((CARD,), "applicant"),
+    Target("残疾人证", "cancel"): Link((CARD,), "applicant"),
 }
 MEMBER = {"full_name": "李桂芳", "id_number": "11010519491231002X"}
 WORKER = {"full_name": "王铁柱", "id_number": "440524188001010014"}
