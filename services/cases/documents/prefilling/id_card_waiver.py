@@ -28,6 +28,9 @@ def is_identified(tx: Transaction, subject: Subject, sources: Mapping[str, str] 
         or not any(document.is_own_id for document in item.documents)
     ):
         return False
+    if tx.actor.is_company and any(document.is_own_id and document.part_of for document in item.documents):
+        # in 本人及经办人身份证, whoever files for the company is the second person, and an employee the first
+        return False
     if tx.account is not None:
         return is_about_account(item, answers, tx.account)
     return sources is not None and all(sources.get(name) == ACCOUNT for name in _identifying(item, answers))

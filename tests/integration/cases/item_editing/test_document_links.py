@@ -264,6 +264,17 @@ def test_a_confirmed_split_asks_only_for_what_is_left(city):
     assert len(city.call("get_item", "home", actor=PERSON)["documents"]) == 1
 
 
+def test_whoever_files_for_a_company_is_not_the_person_that_a_part_names(city):
+    city.publish(guide("care", "异地就医确认", "本人及经办人身份证") | {"audience": "any"})
+    path, fields = edit(city, "unsure", "本人及经办人", "parts")
+    assert city.post(path, fields | {"split": "1"}).is_redirect
+    form = city.example("care")
+    account = account_for(form, company={"name": "棋社", "credit_code": "", "address": "", "is_deregistered": False})
+    assert city.file("care", IN_PERSON, form=form, account=account_for(form), documents=[])
+    with pytest.raises(InvalidInput, match=f"/documents/{city.document('care', 1)['code']}"):
+        city.file("care", replace(COMPANY, acr=3), form=form, account=account, documents=[])
+
+
 def test_a_sheet_has_parts_and_situations(city, tmp_path):
     situations = [{"code": "own", "name": "本人申请"}, {"code": "kin", "name": "随子女居住"}]
     city.publish(guide("flat", "租房补贴申领", "结婚证、户口簿") | {"situations": situations})
