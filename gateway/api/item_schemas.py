@@ -410,6 +410,9 @@ class Item(BaseModel):
         description="linked documents that need no upload today, each with its way: `register`, `request`, or"
         " `certificate` for those who hold one",
     )
+    spared_at_level_3: list[str] | None = Field(
+        default=None, description="those of `spared` that come in a list, which a person gets only at level 3"
+    )
     unprovided: list[str] | None = Field(
         default=None,
         description="documents that are neither asked of the applicant nor fetched. Staff may request them",

@@ -425,6 +425,8 @@ class Item(TypedDict):
     spared: NotRequired[dict[str, str] | None]
     """linked documents that need no upload today, each with its way: `register`, `request`, or `certificate` for
     those who hold one"""
+    spared_at_level_3: NotRequired[list[str] | None]
+    """those of `spared` that come in a list, which a person gets only at level 3"""
     unprovided: NotRequired[list[str] | None]
     """documents that are neither asked of the applicant nor fetched. Staff may request them"""
     needs_verified_identity: NotRequired[bool | None]

@@ -25,7 +25,7 @@ from services.cases.documents.applicant_identity import requirement
 from services.cases.documents.confirmations.record import describe_for_clients
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.evidence import fetchable_documents
-from services.cases.documents.evidence.linked_documents import list_linked, list_spared
+from services.cases.documents.evidence.linked_documents import list_linked, list_spared, list_spared_at_level_3
 from services.cases.documents.for_whom.question import find_for_page, narrow_to_offer
 from services.cases.documents.prefilling.queries import get_known_answers
 from services.cases.documents.records.tiles import add_tiles, search_tiles
@@ -153,6 +153,8 @@ class CatalogueEntrypoints(CasesBase):
         if item.is_online and (list_rules(item.description) or list_linked(catalogue, item)):
             with self.transaction() as tx:
                 described = described | {"spared": list_spared(tx, item)}
+            if listed := list_spared_at_level_3(catalogue, item, described["spared"]):
+                described = described | {"spared_at_level_3": listed}
         if item.online_forms:
             described = described | {"documents": [describe_for_clients(entry) for entry in described["documents"]]}
         if unprovided := list_unprovided(item, catalogue):

@@ -78,7 +78,7 @@ class Offered:
 
 @dataclass(frozen=True, slots=True)
 class Tally:
-    """Counts materials. One that has parts is spared only if all of them are."""
+    """Counts documents as the page lists them, so each part of a compound material is one."""
 
     spared: int = 0
     provided: int = 0
@@ -157,7 +157,7 @@ def describe_offers(page: Page, found: DraftFile, errors: Mapping[str, str] | No
                 is_extra = document.source != "applicant"
                 shown.offered[document.code] = Offered(document.code, name, status, choices, is_extra, entries)
     if shown.spared or shown.offered:
-        shown.tally = _count(item, view, shown)
+        shown.tally = _count(view, shown)
     return shown
 
 
@@ -168,22 +168,13 @@ def _add_objection(spared: Spared, offer: OfferView) -> Spared:
     return replace(spared, objection=evidence.get("objection"), is_disputable=is_disputable(evidence))
 
 
-def _count(item: Mapping[str, Any], view: DocumentsView, shown: DocumentOffers) -> Tally:
+def _count(view: DocumentsView, shown: DocumentOffers) -> Tally:
     spared = {document.code for document in shown.spared}
     fetchable = {offer.code for offer in shown.together.values()}
     left = {*view["missing"], *view["may_follow"], *fetchable} - set(online_forms.list_without_upload(view))
     uploaded = {asked["code"] for asked in view["asked"] if any(file["status"] in HANDED_IN for file in asked["files"])}
-    materials: dict[str, set[str]] = {}
-    for document in item.get("documents", ()):
-        if document["code"] in spared | left | uploaded:
-            materials.setdefault(document.get("part_of", document["code"]), set()).add(document["code"])
-    incomplete = [parts & left for parts in materials.values() if parts & left]
-    whole = sum(parts <= spared for parts in materials.values())
     return Tally(
-        spared=whole,
-        provided=len(materials) - len(incomplete) - whole,
-        left=len(incomplete),
-        fetchable=sum(parts <= fetchable for parts in incomplete),
+        spared=len(spared - left), provided=len(uploaded - spared - left), left=len(left), fetchable=len(fetchable)
     )
 
 

@@ -163,7 +163,10 @@ class ServiceGuide:
         if is_own_licence and item["audience"] != "individual":
             keys.append("own-licence.hint")
         if document.get("holder") != "other" and (way := item.get("spared", {}).get(document.get("code"))):
-            keys.append("offer.mark-certificate" if way == "certificate" else "offer.mark")
+            if document["code"] in item.get("spared_at_level_3", ()):
+                keys.append("offer.mark-list")
+            else:
+                keys.append("offer.mark-certificate" if way == "certificate" else "offer.mark")
         if document.get("may_follow"):
             keys.append("item.may-follow")
         if document.get("may_be_declared"):

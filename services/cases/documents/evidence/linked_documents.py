@@ -14,6 +14,7 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.catalogue.licence_change import HELD_NUMBER
 from services.cases.catalogue.record_rules import list_rules
+from services.cases.catalogue.registry_kinds import is_single
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence.choices import list_provided, load_providers
 from services.cases.documents.evidence.domain import Source
@@ -85,6 +86,17 @@ def list_spared(tx: Transaction, item: ServiceItem) -> dict[str, Way]:
         if rule.type in registers and registers[rule.type].for_applications:
             spared[code] = "register"
     return spared
+
+
+def list_spared_at_level_3(catalogue: Catalogue, item: ServiceItem, spared: Mapping[str, Way]) -> list[str]:
+    """Return those of the `spared` that a register provides only in a list, which a person gets only at level 3."""
+    if item.description.get("audience") == "organisation":
+        return []
+    return [
+        code
+        for code, linked in list_linked(catalogue, item).items()
+        if spared.get(code) == "register" and not any(map(is_single, linked.source.types))
+    ]
 
 
 def _list_of_item(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any] | None) -> list[LinkedDocument]:

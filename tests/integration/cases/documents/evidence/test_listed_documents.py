@@ -431,6 +431,25 @@ def test_the_page_says_what_is_asked_then_lets_pick_and_sums_up(city, monkeypatc
     assert all(text in page for text in ("1 项免交，还差 1 项", "没有查到这份材料"))
 
 
+def test_the_guide_promises_a_list_only_to_those_who_get_it(city):
+    pages = open_pages(city, Applicant(city, "both"), "web")
+    page = pages.get("/items/both").raise_for_status().text
+    assert ("在窗口核验过身份并同意调取后免提交" in page, "实名核验并同意调取后免提交" in page) == (True, True)
+    assert "实名核验并同意调取后免提交" not in pages.get("/items/home").text
+
+
+def test_the_sum_counts_the_parts_that_the_page_lists(city):
+    own = {"name": "本人驾驶证", "proofs": ["cn-driving-licence"], "holder": "applicant", "part_of": "m-0"}
+    whole = {"name": "双方驾驶证", "is_split": True, "optional": True}
+    city.publish(guide("couple", whole, own, {"name": "配偶驾驶证", "part_of": "m-0"}))
+    ann = Applicant(city, "couple")
+    pages, url = open_pages(city, ann, "web"), f"/drafts/{ann.draft}/check"
+    assert "2 项材料，1 项可替您调取" in pages.get(url).text
+    ann.choose({"m-1": None})
+    city.ask_library()
+    assert "1 项免交，还差 1 项" in pages.get(url).text
+
+
 def test_an_api_client_with_the_scope_picks(city):
     ann = Applicant(city, "home", acr=3)
     api = make_gateway_client(ReplicaRpc(city.replica, {"identity.get_known_facts": ann.account}))
