@@ -86,6 +86,7 @@ def test_the_api_describes_every_part_of_an_item() -> None:
         *schema,
         "region_name",
         "spared",
+        "spared_at_level_3",
         "contacts",
         "fetched",
         "declaration",
