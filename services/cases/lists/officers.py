@@ -27,8 +27,8 @@ DONE: Final = (
     *("case.papers-returned", "case.delivered", "case.reopened", "case.result-revoked", "case.declaration-checked"),
 )
 """The entries in histories that count as what an officer has done. Assignments do not count, nor does a return to an
-earlier step. Neither does the closing of a case, because the decision before it counts already. The partial index
-`case_history_acts` must cover each of these."""
+earlier step or an extended limit. Neither does the closing of a case, because the decision before it counts already.
+The partial index `case_history_acts` must cover each of these."""
 
 _DONE: Final = ", ".join(f"'{event}'" for event in DONE)
 _OPEN: Final = ", ".join(f"'{status}'" for status in states.OPEN)

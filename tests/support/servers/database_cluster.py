@@ -87,9 +87,11 @@ class DatabaseCluster:
         self.standby = self._new_node()
         copy = self.standby.state.folder / "copy"
         source = f"postgresql://postgres:{PASSWORD}@127.0.0.1:{self.primary.port}"
-        options = ["--write-recovery-conf", "--no-sync", "--no-manifest", "--checkpoint=fast"]
+        options = ["--write-recovery-conf", "--no-sync", "--checkpoint=fast"]
         subprocess.run([database.binary("pg_basebackup"), "-d", source, "-D", copy, *options], check=True)
-        database.install_copy(self.standby.state, copy)
+        data = database.install_copy(self.standby.state, copy)
+        # the manifest does not list this file, so it was not copied
+        (data / "standby.signal").touch()
         shutil.rmtree(copy)
         self.standby.start()
         self._await_sender()

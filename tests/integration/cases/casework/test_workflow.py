@@ -573,6 +573,7 @@ def test_every_staff_action_counts_as_done_except_assignments_and_returns():
         "case.assigned",
         "case.released",
         "case.closed",
+        "case.limit-moved",
         "step.returned",
         "collection.announced",
     }

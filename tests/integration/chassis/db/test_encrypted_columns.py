@@ -103,6 +103,7 @@ EXEMPT = {
         "guide_imports.content": "a list of service guides, which are public",
         "draft_handovers.token_hash": "SHA-256",
         "attachments.sha256": "SHA-256",
+        "case_notices.code_hash": "SHA-256",
         "record_proofs.code_hash": "SHA-256",
         "results.code_hash": "SHA-256",
         "result_documents.sha256": "SHA-256",

@@ -49,7 +49,7 @@ class Person:
         self.filed, self.open, self.ranks = [], set(), {}
         self.granted, self.buried, self.decided = {}, {}, set()
         self.declared, self.unchecked, self.untrue = set(), set(), set()
-        self.granted_on = {}
+        self.granted_on, self.last_days = {}, {}
 
     def is_replaced(self, number):
         """The expiry of a permit does not bring back one that it has replaced."""
@@ -74,8 +74,12 @@ class Person:
         lower = [until for each, until in self.granted.items() if self.ranks[each] < rank]
         ends = max(lower, default=today)
         # a renewal within the last thirty days begins where the old permit ends
-        begins = ends if last and self.ranks[last[0]] < rank and today <= ends <= today + timedelta(days=30) else today
-        self.granted[number] = a_year_after(begins)
+        renews = last and self.ranks[last[0]] < rank and today <= ends <= today + timedelta(days=30)
+        first_day = ends + timedelta(days=1) if renews else today
+        # a reopened permit keeps its last day, unless that has passed
+        if self.last_days.get(number, date.min) < first_day:
+            self.last_days[number] = a_year_after(ends if renews else today)
+        self.granted[number] = self.last_days[number]
 
     def lose(self, number, *, by_fraud=False):
         self.granted.pop(number, None)
@@ -170,6 +174,7 @@ def require_lone_officer_takes_nothing(holder, person, today):
 )
 @given(life=st.lists(steps, min_size=4, max_size=12))
 @example(life=[("file", 0, 1), ("grant", 1, 1), ("untrue", 0, 1), ("review", 1, 1)])
+@example(life=[("file", 0, 20), ("review", 0, 20), ("grant", 0, 340), ("file", 0, 1)])
 @example(life=[("review", 0, 1), ("refuse", 0, 1), ("file", 0, 1), ("grant", 1, 1)])
 @example(life=[("file", 0, 1), ("grant", 1, 340), ("review", 0, 1), ("grant", 0, 150), ("file", 0, 1)])
 def test_everybody_has_the_latest_permit_that_was_granted(cases_database, life):
