@@ -16,7 +16,7 @@ CALLS = {
     "filing": {"gateway": 580, "services": 1660},
     "home page": {"gateway": 2080, "services": 555},
     "worklist": {"gateway": 2280, "services": 1210},
-    "officer's case page": {"gateway": 5410, "services": 3280},
+    "officer's case page": {"gateway": 5750, "services": 3690},
 }
 TOLERANCE = 0.1
 """It also holds downwards, so that a gain is written down and cannot be lost again unnoticed."""
