@@ -23,7 +23,7 @@ from onehall.contracts.errors import InvalidInput, ItemNotOnline, SubscriptionEn
 from onehall.contracts.event_catalogue import EVENT_TYPES
 from onehall.contracts.events import EVENT_OF_TYPE, CaseEvent, CaseSubmitted, EvidenceEvent, EvidenceRequested
 from onehall.contracts.filters import ANY, TYPES, matches
-from services.cases.catalogue.evidence_kinds import ID_NUMBER
+from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.case_creation import file_case
@@ -139,6 +139,9 @@ def _request_evidence(tx: Transaction, source_kind: str, source: str) -> Evidenc
     it."""
     for item in tx.catalogue.all():
         for each in sources_of(item.description, tx.catalogue).values():
+            if CREDIT_CODE in each.keys:
+                # only the company can consent, and the sample's applicant is a person
+                continue
             if (each.kind, each.code) == (source_kind, source) and item.is_online and not item.is_joint:
                 case = _file(tx, item)
                 # a document can only be fetched for the person to whom it belongs

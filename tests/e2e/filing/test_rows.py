@@ -25,6 +25,8 @@ def published(onehall, platform, tmp_path_factory):
     file = tmp_path_factory.mktemp("items") / f"{ITEM}.yaml"
     item = company_item(code=ITEM, department="civil-affairs", documents=[])
     del item["papers"]
+    # as the issuer of business licences, it would replace the register in the tests that share this platform
+    item["result"]["code"] = f"{ITEM}-result"
     file.write_text(json.dumps(item), encoding="utf-8")
     onehall("catalogue", "publish", str(file))
     wait_for_item(platform, ITEM)
