@@ -27,7 +27,7 @@ from services.cases.item_editing.linking.rows import Row
 
 _READ: Final = ("材料名称", "证照类型", "持证人", "确认", "仅限事项编码")
 _OPTIONAL: Final = ("组成部分", "属于本人的情形")
-"""Sheets of earlier releases lack these columns."""
+"""Sheets up to release 0.9 lack these columns."""
 _ALWAYS: Final = "全部"
 _STATES: Final = {"sure": "把握较大", "unsure": "需要核对", "unknown": "未识别", "confirmed": "已确认"}
 _HOLDERS: Final[dict[Holder, str]] = {

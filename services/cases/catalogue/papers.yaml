@@ -10,7 +10,7 @@
 #   held_by    person, company or either; `child` if a parent usually hands it in
 #   spellings  what guides call it besides its name
 #   short_name its name in links, where that differs
-#   new        the previous release does not know it, so it is offered once an upgrade is finished
+#   new        Version skew with 0.9: it does not know the type, which is offered once the upgrade is finished
 #   several    one holder may have many. Only a library that gives lists is asked for it, and the person picks
 #   renew_before  for an administrative licence: how long before its end the law wants the application to renew it, in
 #              `calendar` days, `working` days or `months`. Name the regulation, and leave it out if it is unknown

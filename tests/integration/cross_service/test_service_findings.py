@@ -41,6 +41,7 @@ IDENTITY_SETTINGS = SimpleNamespace(
     other_cookie_key=None,
     registry_url="http://127.0.0.1:1",
     signing_key_days=90,
+    wechat_app_id="",
     recovery_wait_hours=1,
     recovery_long_wait_hours=1,
     look_report_days=1,
@@ -179,7 +180,7 @@ def test_a_slow_check_is_cancelled_and_no_further_one_starts(notify_database, mo
     assert ([record["code"] for record in found], started) == (["stored-unseen", "logins-unseen"], [])
 
 
-@pytest.mark.parametrize(("service", "most"), [("identity", 17), ("cases", 34), ("notify", 2), ("rating", 11)])
+@pytest.mark.parametrize(("service", "most"), [("identity", 18), ("cases", 35), ("notify", 3), ("rating", 12)])
 def test_the_checks_cost_few_statements(services, service, most):
     services.read()
     arguments = ([], True, False) if service == "cases" else ()

@@ -42,7 +42,7 @@ class Provider:
     owner: str
     is_department: bool
     is_register: bool
-    gives_lists: bool
+    gives_lists: bool = False
 
 
 @dataclass(frozen=True, slots=True)
