@@ -96,8 +96,8 @@ def list_changes(kept: ReadyForm | None) -> list[FormChange]:
             changes.append(FormChange(kind="changed", title=title))
     if kept.result | {"asks": None} != newest.result | {"asks": None}:
         changes.append(FormChange(kind="changed", title=in_all_languages(newest.result["name"])))
-    if kept.record != newest.record and (name := _name_record(newest)):
-        changes.append(FormChange(kind="changed" if kept.record else "added", title=name))
+    if kept.record != newest.record and (record_name := _name_record(newest)):
+        changes.append(FormChange(kind="changed" if kept.record else "added", title=record_name))
     return changes
 
 
