@@ -33,7 +33,7 @@ from cli.common.i18n import current_language
 from cli.common.identity_context import call_directly, explaining_key_errors, identity_call, vault
 from cli.common.key_claims import open_file_store
 from cli.common.settings_and_databases import database_of, operator_settings
-from cli.demo import department_programs, sample_messages, sample_ratings, text_messages
+from cli.demo import department_programs, sample_messages, sample_ratings, sample_venues, text_messages
 from cli.demo.retries import retry, wait_for
 from cli.demo.sample_applications import Person
 from cli.demo.sample_cases import Casework, Staff
@@ -227,6 +227,9 @@ def _give_ratings(ratings: list[sample_ratings.Rating], staff: Staff) -> None:
         with _in_rating() as tx:
             _lock(tx.session)
             sample_ratings.give(tx, rating, staff, praise)
+    with _in_rating() as tx:
+        _lock(tx.session)
+        sample_venues.add(tx, staff.officers)
     with _in_rating() as tx:
         make_snapshot(tx)
 

@@ -25,6 +25,7 @@ INSURED_ALREADY: Final = _localized(
 
 BY_COURIER: Final = _localized("材料已用快递寄出。", "Sent by courier.")
 
+COLD_ROOM: Final = _localized("房间很冷，床单很久没换了。", "The room is cold, and the sheets are rarely changed.")
 SENT_AROUND: Final = _localized(
     "跑了三个窗口，没人知道该由谁办。", "I was sent to three counters, and nobody knew who was responsible."
 )

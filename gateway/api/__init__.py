@@ -13,7 +13,7 @@ from gateway.api.filing import drafts, service_items, shared_lists
 from gateway.api.halls import halls, tickets
 from gateway.api.internal import contacts, otp_delivery
 from gateway.api.joint import joint_cases
-from gateway.api.ratings import encounters, pictures, ratings
+from gateway.api.ratings import encounters, pictures, places, ratings
 from gateway.api.records import records
 from gateway.api.results import results
 
@@ -43,6 +43,7 @@ ROUTERS = tuple(
         objections,
         resumable_uploads,
         ratings,
+        places,
         encounters,
         rectifications,
         inbox,

@@ -118,8 +118,10 @@ from gateway.pages.feedback import (
     message_threads,
     public_answers,
     public_statistics,
+    published_venues,
     rated_venues,
     rectifications,
+    venue_management,
     xlsx_exports,
 )
 from gateway.pages.filing import (
@@ -354,6 +356,8 @@ _add(phone_upload.router)
 _add(blank_forms.router)
 _add(bulk_blank_forms.router)
 _add(guide_import.router)
+_add(venue_management.router)
+_add(published_venues.router)
 for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):
     _add(part.router)
 for page_router in (*CITY, *PLATFORM):

@@ -36,7 +36,7 @@ UPLOADS = re.compile(
 themselves."""
 WITH_PICTURES = re.compile(
     r"/rate(/places/[^/]+)?|/cases/[^/]+/(encounters/[^/]+/)?rating|/messages/[^/]+|/operator/city"
-    r"|/department/blank-forms|/department/offers/new/[^/]+|/operator/imports"
+    r"|/department/blank-forms|/department/offers/new/[^/]+|/department/place-import|/operator/imports"
     r"|(/app|/hall)?/cases/[^/]+/(actions|notes)"
     r"|(/app|/kiosk|/hall|/hall/visit)?("
     r"/cases/[^/]+/(answer|correct|declarations|steps/[^/]+)|/drafts/[^/]+(/check|/form|/submit(-to-officer)?)?"

@@ -16,7 +16,7 @@ import httpx2
 from chassis.net.ca_bundle import internal_authorities_for
 from onehall.contracts.city import Unstaffed
 from onehall.contracts.responses.bookings import BookingNotice
-from services.notify.domain import CHANNELS, Channel
+from services.notify.domain import CHANNELS, PLACE_PREFIX, Channel
 from services.notify.gateway_api_client import Api, ApiSettings, ApiUnavailable
 from services.notify.rendering import Appointment, CaseState, ItemNames, known_locale
 
@@ -198,15 +198,16 @@ class Directory:
         return known_locale(contact.locale if contact else None)
 
     def item_names(self, item: str) -> ItemNames:
-        """Return the name of a service item in each language.
+        """Return the name of a service item or a rated place in each language.
 
         The name is cached, with a TTL of five minutes. While the API is unavailable, the last known name is returned.
         """
         names, until = self._names.get(item, ({}, 0.0))
         if self._now() < max(until, self._names_pause):
             return names
+        path = f"places/{item.removeprefix(PLACE_PREFIX)}" if item.startswith(PLACE_PREFIX) else f"items/{item}"
         try:
-            response = self._api.get(f"/api/v1/items/{item}")
+            response = self._api.get(f"/api/v1/{path}")
             if response.status_code != httpx2.codes.NOT_FOUND:
                 names = dict(response.raise_for_status().json()["name"])
         except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:

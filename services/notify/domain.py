@@ -115,3 +115,8 @@ class TicketFacts(TypedDict):
     queue_number: str
     counter: str
     is_for_agent: NotRequired[bool]
+
+
+PLACE_PREFIX: Final = "place:"
+"""A notification about a place that visitors rate has this and the place's id as its `item`, so that its texts name the
+place where they otherwise name the service."""

@@ -15,6 +15,7 @@ from chassis.util.timestamps import time_view
 from onehall.contracts import security
 from onehall.contracts.errors import InvalidInput
 from services.notify import store, template_versions
+from services.notify.domain import PLACE_PREFIX
 from services.notify.locales import LOCALES
 from services.notify.rendering import CaseState, ItemNames, Text, Topic, render
 from services.notify.template_versions import LocalizedText
@@ -98,7 +99,7 @@ def present_message(
         "event": row.event,
         "number": topic.case_number,
         "page": topic.link(""),
-        "item": row.item,
+        "item": None if (row.item or "").startswith(PLACE_PREFIX) else row.item,
         "subject": {locale: text.subject for locale, text in texts.items()},
         "body": {locale: text.body for locale, text in texts.items()},
         "read": row.read_at is not None,

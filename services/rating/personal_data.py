@@ -75,6 +75,7 @@ TABLES: Final[Tables] = {
     "first_release": NotPersonal(),
     "matter_staff": NotPersonal(staff="subject"),
     "next_figures": NotPersonal(),
+    "place_batches": NotPersonal(),
     "places": NotPersonal(),
     "said_months": NotPersonal(),
     "staff_posts": NotPersonal(staff="account"),

@@ -440,6 +440,8 @@ routes:
     - {names: queue, may: supervisor, sends: {action: rotate-client, id: "{client_id}", which: previous}}
     - {names: queue, may: supervisor, once: true, sends: {action: disable-client, id: "{client_id}", sure: "yes"}}
   GET /department/places/{place}: {names: place}
+  GET /department/places/{place}/publication: {names: place}
+  POST /department/places/{place}/publication: {names: place, may: officers}
   GET /department/places/{place}/remove: {names: place}
   POST /department/places/{place}/remove: {names: place, may: officers, once: true}
   GET /department/bulletins/{bulletin}: {names: bulletin}
@@ -616,6 +618,7 @@ open:
   - GET /app/offline/items/{code}
   - GET /app/manifest/{language}
   - GET /site-pictures/{name}
+  - GET /api/v1/places/{place}
   - GET /rate/places/{place}
   - POST /rate/places/{place}
   - GET /login/with/{name}

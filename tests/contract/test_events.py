@@ -103,6 +103,7 @@ EXAMPLE = {
     "parts": 2,
     "content": '{"directory":{"departments":[{"code":"housing","name":{"en":"Housing Bureau",',
     "rectification": "k7mn-p3xq-9rtw",
+    "place": "w2pn-4xhd-k7mq",
     "sealed": "eyJhbGciOiJFQ0RILUVTIiwiZW5jIjoiQTI1NkdDTSJ9..aXY.c2VhbGVk.dGFn",
 }
 

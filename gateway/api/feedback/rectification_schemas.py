@@ -46,6 +46,8 @@ class Rectification(BaseModel):
     status: str
     department: str | None
     item: str | None
+    place: str | None = Field(default=None, description="the id of the place that was rated, such as a clinic")
+    place_name: dict[str, str] | None = Field(default=None, description="the name of that place, by language")
     case: str | None = Field(description="the case number; null if the rating is anonymous")
     score: int
     due_on: date | None = Field(

@@ -49,7 +49,7 @@ SECTIONS: Final = {
     "public": (
         Task("ratings", rf"{_CASE}/(rating|encounters)|\w+ /(rectifications|pictures)"),
         Task("messages", r"\w+ /messages"),
-        Task("published", r"get /(bulletins|statistics)"),
+        Task("published", r"get /(bulletins|statistics|places)"),
     ),
     "people": (
         Task("inbox", r"\w+ /(inbox|preferences|deliveries|access-log)"),
@@ -71,6 +71,7 @@ _TITLES: Final = {
     "declare": "Make declarations",
     "get_offset": "Get the offset of an upload",
     "get_settling": "Get the progress of dead letters",
+    "get_rated_place": "Get the name of a rated place",
     "get_statistics": "Get rating statistics",
     "list_requests": "List requests for evidence",
     "get_request": "Get a request for evidence",

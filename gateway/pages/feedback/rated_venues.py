@@ -10,6 +10,7 @@ from typing import Annotated, Any, Final
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.venues import KINDS
 from gateway.http.lazy_routes import Router
 from gateway.pages.ratings.rating_form import (
     RATER,
@@ -33,6 +34,7 @@ PAGE_SIZE: Final = 50
 DECISIONS: Final = ("count", "refuse")
 MAX_DIGITS: Final = 10
 LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
+_FIELDS: Final = (*LANGUAGES, "region", "hall", "place_kind")
 
 Cursor = Annotated[str | None, Query(max_length=200)]
 
@@ -45,18 +47,20 @@ async def list_venues(page: ThisPage, cursor: Cursor = None) -> Response:
 @router.post("/department/places")
 async def add_venue(page: ThisPage) -> Response:
     posted = await page.form()
-    typed = {name: text_in(posted, name) for name in (*LANGUAGES, "region", "hall")}
+    typed = {name: text_in(posted, name) for name in _FIELDS}
     names = {language: typed[language] for language in LANGUAGES}
     known = await _known(page)
     for field, kind in (("region", "regions"), ("hall", "halls")):
         # a city without a list of offices and halls has no names, so officers type codes
         if typed[field] and known[kind] and typed[field] not in known[kind]:
             return await _list(page, None, known, typed, {field: page.translate("rated-places.choose")})
+    # Version skew with 0.9: its `add_place` takes no kind
+    chosen = (typed["place_kind"],) if typed["place_kind"] else ()
     try:
-        added = await page.call_as_oneself(rating.add_place, names, typed["region"], typed["hall"] or None)
+        added = await page.call_as_oneself(rating.add_place, names, typed["region"], typed["hall"] or None, *chosen)
     except InvalidInput as error:
         field_error = error.faults[0]
-        at = field_error["pointer"].rpartition("/")[2]
+        at = field_error["pointer"].rpartition("/")[2].replace("kind", "place_kind")
         return await _list(page, None, known, typed, {at: describe_error(field_error, page.translate)})
     return RedirectResponse(f"/department/places/{added['id']}", 303)
 
@@ -78,9 +82,9 @@ async def _list(
 ) -> Response:
     venues = await page.call_as_oneself(rating.list_places, cursor, PAGE_SIZE)
     status = 422 if errors else 200
-    fields = dict.fromkeys((*LANGUAGES, "region", "hall"), "") | (typed or {})
+    fields = dict.fromkeys(_FIELDS, "") | (typed or {})
     return page.render(
-        "feedback/rated_venues.html", status, venues=venues, known=known, typed=fields, faults=errors or {}
+        "feedback/rated_venues.html", status, venues=venues, known=known, typed=fields, kinds=KINDS, faults=errors or {}
     )
 
 

@@ -29,7 +29,7 @@ MAX_CALLS: Final = 20
 
 COLUMNS: Final = {
     "anonymous-ratings": ("month", "item", "place", "hall", "score", "reasons", "text"),
-    "rectifications": ("item", "score", "case", "hall", "department", "status", "due-on", "officer"),
+    "rectifications": ("item", "score", "case", "hall", "department", "status", "due-on", "officer", "place"),
     "open-messages": ("message", "kind", "written", "case", "status", "due-on", "officer"),
     "messages": ("message", "kind", "written", "text"),
     "ratings": ("written", "case", "item", "score", "reasons", "text"),
@@ -72,6 +72,7 @@ async def download_rectifications(page: ThisPage, show: Filter = "") -> Response
             translate.word("department", each["department"]),
             translate.word("rectification-status", each["status"]),
             *_work(translate, each),
+            translate.pick(each.get("place_name")),
         ]
         for each in found
     ]

@@ -100,7 +100,8 @@ class RectificationEscalated(Event):
     """The work after a bad rating is overdue, and the staff with this `role` are notified.
 
     The event names neither a case nor a person. If the role belongs to a department, only `handler` is notified, the
-    department that has to act. `notice` is new for each level.
+    department that has to act. `notice` is new for each level. `place` is the id of the place that was rated,
+    if there was no case.
     """
 
     type = "rectification.escalated"
@@ -117,6 +118,7 @@ class RectificationEscalated(Event):
     level: int
     role: str
     handler: str
+    place: str = "-"
 
     @property
     def subject(self) -> str:

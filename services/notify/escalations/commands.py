@@ -24,7 +24,7 @@ from onehall.contracts.events import (
 from services.notify import metrics
 from services.notify import store as messages
 from services.notify.city import current_successors
-from services.notify.domain import DEFAULT_CHANNELS, MAIL
+from services.notify.domain import DEFAULT_CHANNELS, MAIL, PLACE_PREFIX
 from services.notify.escalations import digests, store
 from services.notify.escalations.digests import Mornings
 from services.notify.escalations.store import Escalation
@@ -86,6 +86,8 @@ def save_of_rating(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, RectificationEscalated):
         raise TypeError(f"{envelope.type} is no escalation of a rating")
     item = "" if event.item == "-" else event.item
+    if event.place != "-":
+        item = PLACE_PREFIX + event.place
     about = (envelope.id, "", item, event.handler, event.role, envelope.time, event.region)
     store.add(session, Escalation(*about, told=envelope.type))
 

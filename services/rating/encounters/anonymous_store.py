@@ -60,8 +60,11 @@ COLUMNS: Final = (
 _LISTED: Final = ", ".join(COLUMNS)
 _ADD = text(
     f"""
-    INSERT INTO anonymous_ratings ({_LISTED}, code_hash, is_detached)
-    VALUES ({", ".join(f":{name}" for name in COLUMNS)}, :code_hash, true)
+    INSERT INTO anonymous_ratings ({_LISTED}, code_hash, is_detached, is_for_batch)
+    VALUES (
+        {", ".join(f":{name}" for name in COLUMNS)}, :code_hash, true,
+        EXISTS (SELECT FROM places WHERE id = :place AND place_kind IS NOT NULL)
+    )
     """  # noqa: S608 - the names are our own
 )
 _OF_CODE = text(f"SELECT {_LISTED} FROM anonymous_ratings WHERE code_hash = :code_hash")  # noqa: S608

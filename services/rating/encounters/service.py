@@ -13,7 +13,14 @@ from chassis.util import clock
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import AccountErased, ApplicantJoined
 from services.rating.base import RatingBase, rpc_in_transaction
-from services.rating.encounters import anonymous_author_access, burst_detection, commands, queries, venues
+from services.rating.encounters import (
+    anonymous_author_access,
+    burst_detection,
+    commands,
+    queries,
+    venue_figures,
+    venues,
+)
 from services.rating.encounters.anonymous_store import with_new_request_ids
 from services.rating.encounters.coercion_flags import Origin
 from services.rating.encounters.pending_anonymous_ratings import change_rater
@@ -45,6 +52,10 @@ class EncounterEntrypoints(RatingBase):
     remove_place = rpc_in_transaction(venues.remove_place)
     list_places = rpc_in_transaction(venues.list_places)
     get_place = rpc_in_transaction(venues.get_place)
+    get_place_name = rpc_in_transaction(venues.get_place_name)
+    change_place = rpc_in_transaction(venues.change_place)
+    import_places = rpc_in_transaction(venues.import_places)
+    list_place_figures = rpc_in_transaction(venue_figures.list_place_figures)
 
     @rpc
     def rate_visit(self, place: str, given: dict[str, Any], origin: dict[str, Any]) -> dict[str, Any]:

@@ -8,7 +8,7 @@ their visit of that day.
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Any, Final
@@ -18,6 +18,7 @@ from sqlalchemy import Row, text
 from chassis.db import cooldown_keys
 from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.region_filter import township_or_area
+from chassis.domain.responses.venues import KINDS, MAX_IMPORTED, MAX_NAME, ImportedPlaces, NewPlace, PlaceName
 from chassis.util import readable_codes
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import typed
@@ -36,7 +37,6 @@ from services.rating.townships import find_township
 from services.rating.transaction import Transaction
 
 LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
-MAX_NAME: Final = 100
 MAX_CODE: Final = 64
 
 _DAY: Final = timedelta(days=1)
@@ -44,15 +44,24 @@ _IS_OWN: Final = (
     f"{in_department(item='NULL')} AND {in_township('NULL')}"
     " AND coalesce(hall, '') <> ALL (CAST(:neighbours_halls AS text[]))"
 )
-_COLUMNS: Final = "id, department, region, hall, name"
+_COLUMNS: Final = "id, department, region, hall, name, place_kind, is_published"
 _ADD = text(
-    "INSERT INTO places (id, department, region, hall, name)"
-    " VALUES (:id, :department, :region, :hall, CAST(:name AS jsonb))"
+    "INSERT INTO places (id, department, region, hall, name, place_kind)"
+    " VALUES (:id, :department, :region, :hall, CAST(:name AS jsonb), :kind)"
 )
 _GET = text(f"SELECT {_COLUMNS} FROM places WHERE id = :id AND removed_at IS NULL")  # noqa: S608
 _REMOVE = text(
     "UPDATE places SET removed_at = :now"  # noqa: S608
     f" WHERE id = :id AND {_IS_OWN} AND removed_at IS NULL RETURNING id"
+)
+_CHANGE = text(
+    "UPDATE places SET place_kind = :kind, is_published = :is_published"  # noqa: S608
+    f" WHERE id = :id AND {_IS_OWN} AND removed_at IS NULL RETURNING id"
+)
+_LOCK_IMPORT = text("SELECT pg_advisory_xact_lock(hashtextextended('import of places ' || :department, 0))")
+_NAMED = text(
+    "SELECT name ->> 'zh-Hans', region FROM places"  # noqa: S608
+    f" WHERE {_IS_OWN} AND removed_at IS NULL AND name ->> 'zh-Hans' = ANY (:names)"
 )
 _PAGE = text(
     f"""
@@ -69,23 +78,82 @@ class Venue:
     region: str
     hall: str | None
     name: Mapping[str, str]
+    kind: str | None = None
+    is_published: bool = False
 
 
-def add_place(tx: Transaction, name: Mapping[str, Any], region: object, hall: object) -> dict[str, Any]:
+def add_place(
+    tx: Transaction, name: Mapping[str, Any], region: object, hall: object, kind: str | None = None
+) -> dict[str, Any]:
     _require_officer(tx, "add_place")
+    venue = _require_new(tx, name, region, hall, kind)
+    _add(tx, [venue])
+    return _view(venue)
+
+
+def import_places(tx: Transaction, rows: list[NewPlace]) -> ImportedPlaces:
+    """Add all of these venues, or none if a row is wrong. A name that its region has already is not added again, so an
+    import can be repeated."""
+    own = _require_officer(tx, "import_places")
+    if len(rows) > MAX_IMPORTED:
+        raise InvalidInput([Fault(pointer="/rows", rule="maxItems", value=MAX_IMPORTED)])
+    given: list[Venue] = []
+    faults: list[Fault] = []
+    for index, row in enumerate(rows):
+        try:
+            given.append(_require_new(tx, row["name"], row["region"], None, row["kind"]))
+        except InvalidInput as error:
+            fault = error.faults[0]
+            faults.append(Fault(pointer=f"/rows/{index}{fault['pointer']}", rule=fault["rule"], value=fault["value"]))
+    if faults:
+        raise InvalidInput(faults)
+    tx.session.execute(_LOCK_IMPORT, {"department": tx.actor.department})
+    names = [venue.name["zh-Hans"] for venue in given]
+    taken = {tuple(row) for row in tx.session.execute(_NAMED, own | {"names": names})}
+    new, known = [], []
+    for index, venue in enumerate(given):
+        key = (venue.name["zh-Hans"], venue.region)
+        if key in taken:
+            known.append(index)
+        else:
+            taken.add(key)
+            new.append(venue)
+    _add(tx, new)
+    return ImportedPlaces(added=len(new), known=known)
+
+
+def change_place(tx: Transaction, place: str, kind: str | None, is_published: bool) -> None:
+    """Set a venue's kind, and whether the public sees its ratings. Only a venue with a kind can be published."""
+    values = _require_officer(tx, "change_place") | {"id": str(place), "kind": _require_kind(kind)}
+    if is_published and kind is None:
+        raise InvalidInput([Fault(pointer="/kind", rule="required", value=None)])
+    values["is_published"] = is_published is True
+    if not domain.is_name(place) or tx.session.execute(_CHANGE, values).one_or_none() is None:
+        raise NotFound("place", str(place)[:MAX_CODE])
+
+
+def _require_kind(kind: str | None) -> str | None:
+    if kind is not None and kind not in KINDS:
+        raise InvalidInput([Fault(pointer="/kind", rule="enum", value=list(KINDS))])
+    return kind
+
+
+def _require_new(tx: Transaction, name: Mapping[str, Any], region: object, hall: object, kind: str | None) -> Venue:
     names = {language: _require_text(name.get(language), f"/name/{language}", MAX_NAME) for language in LANGUAGES}
     where = _require_text(region, "/region", MAX_CODE)
     department = str(tx.actor.department)
     if not is_competent(tx.actor, department, where, township=find_township(where, None)):
         raise InvalidInput([Fault(pointer="/region", rule="ownRegion", value=None)])
-    venue = Venue(
-        readable_codes.new(), department, where, _require_text(hall, "/hall", MAX_CODE) if hall else None, names
-    )
+    in_hall = _require_text(hall, "/hall", MAX_CODE) if hall else None
+    venue = Venue(readable_codes.new(), department, where, in_hall, names, _require_kind(kind))
     if is_of_other_township(tx.actor, tx.places.township_of(venue.hall)):
         raise InvalidInput([Fault(pointer="/hall", rule="ownRegion", value=None)])
-    values = {field: getattr(venue, field) for field in Venue.__slots__}
-    tx.session.execute(_ADD, values | {"name": json.dumps(names)})
-    return _view(venue)
+    return venue
+
+
+def _add(tx: Transaction, venues: Sequence[Venue]) -> None:
+    if venues:
+        tx.session.execute(_ADD, [_view(venue) | {"name": json.dumps(venue.name)} for venue in venues])
 
 
 def remove_place(tx: Transaction, place: str) -> None:
@@ -97,9 +165,20 @@ def remove_place(tx: Transaction, place: str) -> None:
 
 def list_places(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     size, after = require_limit(limit), decode(cursor, domain.is_name) or ""
-    values = _require_officer(tx, "list_places") | {"after": after, "limit": size + 1}
-    venues = [_venue(row) for row in tx.session.execute(_PAGE, values)]
-    return page(venues, size, key=lambda place: place.id, view=_view)
+    return page(list_own(tx, size + 1, after), size, key=lambda place: place.id, view=_view)
+
+
+def list_own(tx: Transaction, limit: int, after: str = "") -> list[Venue]:
+    values = _require_officer(tx, "list_places") | {"after": after, "limit": limit}
+    return [_venue(row) for row in tx.session.execute(_PAGE, values)]
+
+
+def get_place_name(tx: Transaction, place: str) -> PlaceName:
+    """Return a venue's name to everybody. A removed venue has one too, because its rectifications go on."""
+    names = anonymous_store.list_venue_names(tx.session, [place]) if domain.is_name(place) else {}
+    if not names:
+        raise NotFound("place", str(place)[:MAX_CODE])
+    return PlaceName(id=place, name=names[place])
 
 
 def get_place(tx: Transaction, place: str) -> dict[str, Any]:
@@ -158,7 +237,7 @@ def _require_text(given: object, pointer: str, max_length: int) -> str:
 
 
 def _venue(row: Row[Any]) -> Venue:
-    return Venue(row.id, row.department, row.region, row.hall, row.name)
+    return Venue(row.id, row.department, row.region, row.hall, row.name, row.place_kind, row.is_published)
 
 
 def _view(venue: Venue) -> dict[str, Any]:

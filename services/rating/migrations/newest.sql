@@ -199,6 +199,7 @@ CREATE TABLE anonymous_ratings (
     month date NOT NULL,
     is_detached boolean DEFAULT false NOT NULL,
     encrypted_comment bytea,
+    is_for_batch boolean DEFAULT false NOT NULL,
     CONSTRAINT anonymous_ratings_comment_check CHECK ((length(comment) <= 1000)),
     CONSTRAINT anonymous_ratings_month_check CHECK ((EXTRACT(day FROM month) = (1)::numeric)),
     CONSTRAINT anonymous_ratings_score_check CHECK (((score >= 1) AND (score <= 5)))
@@ -538,13 +539,23 @@ CREATE TABLE pictures (
     CONSTRAINT pictures_check2 CHECK (((matter IS NULL) = (begun_at IS NOT NULL)))
 );
 
+CREATE TABLE place_batches (
+    venue text NOT NULL,
+    first_month date NOT NULL,
+    last_month date NOT NULL,
+    good integer NOT NULL,
+    bad integer NOT NULL
+);
+
 CREATE TABLE places (
     id text NOT NULL,
     department text NOT NULL,
     region text NOT NULL,
     hall text,
     name jsonb NOT NULL,
-    removed_at timestamp with time zone
+    removed_at timestamp with time zone,
+    place_kind text,
+    is_published boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE process_starts (
@@ -780,7 +791,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0033');
+INSERT INTO alembic_version VALUES ('0034');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -877,6 +888,9 @@ ALTER TABLE ONLY next_figures
 ALTER TABLE ONLY pictures
     ADD CONSTRAINT pictures_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY place_batches
+    ADD CONSTRAINT place_batches_pkey PRIMARY KEY (venue, last_month);
+
 ALTER TABLE ONLY places
     ADD CONSTRAINT places_pkey PRIMARY KEY (id);
 
@@ -948,6 +962,8 @@ CREATE INDEX anonymous_raters_until ON anonymous_raters USING btree (until);
 CREATE INDEX anonymous_ratings_attached ON anonymous_ratings USING btree (id) WHERE (NOT is_detached);
 
 CREATE INDEX anonymous_ratings_of_department ON anonymous_ratings USING btree (department, month, id);
+
+CREATE INDEX anonymous_ratings_of_place ON anonymous_ratings USING btree (place, month) WHERE (place IS NOT NULL);
 
 CREATE INDEX anonymous_ratings_plain ON anonymous_ratings USING btree (id) WHERE (comment IS NOT NULL);
 
@@ -1034,6 +1050,9 @@ ALTER TABLE ONLY messages
 
 ALTER TABLE ONLY messages
     ADD CONSTRAINT messages_merged_into_fkey FOREIGN KEY (merged_into) REFERENCES messages(id);
+
+ALTER TABLE ONLY place_batches
+    ADD CONSTRAINT place_batches_venue_fkey FOREIGN KEY (venue) REFERENCES places(id);
 
 ALTER TABLE ONLY published_messages
     ADD CONSTRAINT published_messages_id_fkey FOREIGN KEY (id) REFERENCES messages(id) ON DELETE CASCADE;

@@ -4,7 +4,7 @@ event. Other data is in the tables that they share with messages."""
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import asdict, dataclass, fields
+from dataclasses import asdict, dataclass
 from datetime import date, datetime
 from typing import Any, Final
 
@@ -18,7 +18,7 @@ class Rated:
     """The rating that a rectification follows.
 
     `id` is the id of the rectification, and `opinion` the id of the rating. `told` (a stored name) is the number of
-    events emitted about the rectification so far.
+    events emitted about the rectification so far. `place` is the venue that was rated. It is stored with the rating.
     """
 
     id: str
@@ -27,13 +27,21 @@ class Rated:
     month: date
     reasons: tuple[str, ...] = ()
     told: int = 0
+    place: str | None = None
+    place_name: dict[str, str] | None = None
 
 
-_COLUMNS: Final = tuple(field.name for field in fields(Rated))
+_COLUMNS: Final = ("id", "opinion", "score", "month", "reasons", "told")
 _LISTED: Final = ", ".join(_COLUMNS)
 
 _ADD = text(f"INSERT INTO rectifications ({_LISTED}) VALUES ({', '.join(f':{name}' for name in _COLUMNS)})")  # noqa: S608
-_LIST = text(f"SELECT {_LISTED} FROM rectifications WHERE id = ANY (:ids)")  # noqa: S608
+_LIST = text(
+    """
+    SELECT r.id, r.opinion, r.score, r.month, r.reasons, r.told, places.id AS place, places.name AS place_name
+    FROM rectifications AS r LEFT JOIN anonymous_ratings AS rating ON rating.id = r.opinion
+    LEFT JOIN places ON places.id = rating.place WHERE r.id = ANY (:ids)
+    """
+)
 _CHANGE = text("UPDATE rectifications SET score = :score, reasons = :reasons WHERE id = :id")
 _TAKE_BACK = text(
     "UPDATE matter_entries SET text = NULL, encrypted_text = NULL WHERE matter = :id AND action = ANY (:actions)"

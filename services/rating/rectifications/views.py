@@ -1,4 +1,5 @@
-"""Converts rectifications to plain JSON. For an anonymous rating, staff see only the item, the hall and the month."""
+"""Converts rectifications to plain JSON. For an anonymous rating, staff see only the item or the venue, the hall and
+the month."""
 
 from __future__ import annotations
 
@@ -20,6 +21,7 @@ about departments and their time limits."""
 def with_rating(view: dict[str, Any], rated: Rated) -> dict[str, Any]:
     """Return a rectification of the worklist together with the score, the reasons and the month of its rating."""
     shown = view | {"score": rated.score, "reasons": list(rated.reasons), "month": f"{rated.month:%Y-%m}"}
+    shown |= {"place": rated.place, "place_name": rated.place_name}
     if view["status"] == ASKED:
         # the time limit is for the citizen's reply, so the department is not late
         shown["due_state"] = "none"
@@ -51,6 +53,8 @@ def rater_view(ticket: Ticket, entries: Sequence[Entry], rated: Rated) -> dict[s
         "id": ticket.id,
         "status": ticket.status,
         "item": ticket.item,
+        "place": rated.place,
+        "place_name": rated.place_name,
         "case": ticket.number,
         "score": rated.score,
         "due_on": ticket.last_day.isoformat() if ticket.last_day else None,

@@ -17,6 +17,8 @@ ticket, fact, -1)` takes it back.
 `Ticket.channel` and `Ticket.window` are those of the rating. They must be set when the rectification begins, or its
 steps are missing in the statistics of channels and windows.
 
+Ratings of clinics and care homes, and their rectifications, are not counted here (`venue_batches` says why).
+
 Other transactions may want to change the same counts. So call these functions late in the transaction.
 """
 
@@ -117,6 +119,10 @@ _GIVEN = text(
     ) AS given LEFT JOIN encounters ON number = :number AND sequence = :encounter
     """
 )
+_IS_RATING_FOR_BATCH = text("SELECT is_for_batch FROM anonymous_ratings WHERE id = :id")
+_IS_TICKET_FOR_BATCH = text(
+    "SELECT is_for_batch FROM anonymous_ratings WHERE id = (SELECT opinion FROM rectifications WHERE id = :id)"
+)
 
 
 def count_opinion(tx: Transaction, opinion: Opinion, before: Opinion | None = None) -> None:
@@ -124,6 +130,8 @@ def count_opinion(tx: Transaction, opinion: Opinion, before: Opinion | None = No
 
     A changed rating still counts in the month, channel, hall and office where it was first given.
     """
+    if opinion.place and tx.session.execute(_IS_RATING_FOR_BATCH, {"id": opinion.id}).scalar():
+        return
     if before is not None and opinion.number is not None:
         values = {"number": opinion.number, "encounter": opinion.encounter}
         for row in tx.session.execute(_GIVEN, values):
@@ -139,11 +147,17 @@ def count_step(tx: Transaction, ticket: Ticket, fact: str, delta: int = 1) -> No
     counts."""
     if fact not in STEPS:
         raise ValueError(fact)
-    count(tx.session, [(_step_dimensions(ticket), fact, delta)])
+    if not _is_for_batch(tx, ticket):
+        count(tx.session, [(_step_dimensions(ticket), fact, delta)])
 
 
 def move_step(tx: Transaction, before: Ticket, after: Ticket, fact: str) -> None:
-    count(tx.session, [(_step_dimensions(before), fact, -1), (_step_dimensions(after), fact, 1)])
+    if not _is_for_batch(tx, after):
+        count(tx.session, [(_step_dimensions(before), fact, -1), (_step_dimensions(after), fact, 1)])
+
+
+def _is_for_batch(tx: Transaction, ticket: Ticket) -> bool:
+    return ticket.item is None and bool(tx.session.execute(_IS_TICKET_FOR_BATCH, {"id": ticket.id}).scalar())
 
 
 def _step_dimensions(ticket: Ticket) -> Dimensions:

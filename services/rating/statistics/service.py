@@ -6,11 +6,12 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from services.rating.base import RatingBase, rpc_in_transaction
-from services.rating.statistics import queries, report
+from services.rating.statistics import queries, report, venue_batches
 
 
 class StatisticsEntrypoints(RatingBase):
     get_rating_report = rpc_in_transaction(report.get_rating_report)
+    list_published_places = rpc_in_transaction(venue_batches.list_published_places)
 
     @rpc
     def get_statistics(

@@ -32,6 +32,7 @@ from services.rating.statistics.counters import (
     publish,
 )
 from services.rating.statistics.validation import before
+from services.rating.statistics.venue_batches import close_batches
 from services.rating.transaction import Transaction
 
 _WORK_MONTHS: Final = 2
@@ -73,6 +74,7 @@ def make_snapshot(tx: Transaction) -> None:
     # change the two tables in the same order as transactions that rate
     count(tx.session, left)
     publish(tx.session, ready)
+    close_batches(tx, over)
 
 
 def count_served(tx: Transaction, since: str) -> str:

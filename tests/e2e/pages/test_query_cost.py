@@ -46,6 +46,7 @@ COSTS = {
     ("citizen", "/inbox"): (2, 2),
     ("citizen", "/account/"): (0, 0),
     ("officer", "/work"): (1, 2),
+    ("officer", "/department/place-ratings"): (1, 3),
     ("officer", "/cases/{open}"): (1, 6),
 }
 """The cost of each page, by its reader and its path: how many RPCs and how many SQL statements it needs.

@@ -4,6 +4,7 @@ notified."""
 import uuid
 from datetime import UTC, datetime
 
+import httpx2
 import pytest
 from sqlalchemy import text
 
@@ -18,6 +19,7 @@ from onehall.contracts.events import (
     RectificationSettled,
 )
 from services.notify import commands, queries
+from services.notify.contact_and_case_client import Directory
 from services.notify.escalations import commands as escalations
 from services.notify.escalations.digests import Mornings
 
@@ -69,6 +71,26 @@ def test_notification_of_a_rating_without_a_case_names_no_item(notify_database, 
     assert {each["event"] for each in messages} == {"rater.answered", "rater.asked"}
     assert {(each["number"], each["item"]) for each in messages} == {(None, None)}
     assert all("code" in each["body"]["en"] for each in messages)
+
+
+def test_overdue_rectification_names_its_place(notify_database, rater):
+    with notify_database.transaction() as session:
+        session.execute(text("DELETE FROM escalations"))
+    overdue = RectificationEscalated("n", "r", "-", "parks", "511602", "-", 1, "supervisor", "parks", "p-1")
+    handle(notify_database, overdue, escalations.save_of_rating)
+    escalations.notify_due(notify_database, lambda *_: [rater], Mornings(WEEKDAYS_EVERYWHERE, "Asia/Shanghai"))
+
+    def api(request):
+        if request.url.path == "/api/v1/places/p-1":
+            return httpx2.Response(200, json={"id": "p-1", "name": {"en": "East Care Home"}})
+        return httpx2.Response(200, json={"access_token": "token", "expires_in": 300})
+
+    directory = Directory(httpx2.Client(base_url="http://api", transport=httpx2.MockTransport(api)), "secret")
+    with notify_database.transaction() as session:
+        page = queries.list_inbox(session, rater, None, 20)
+    (message,) = queries.present_inbox(page, directory.item_names, HALL)["items"]
+    assert "East Care Home" in message["subject"]["en"]
+    assert message["item"] is None
 
 
 @pytest.mark.parametrize(

@@ -30,6 +30,7 @@ PUBLIC = {
     ("GET", "/api/v1/enquiries/types"),
     ("GET", "/api/v1/progress/{number}"),
     ("GET", "/api/v1/statistics/ratings"),
+    ("GET", "/api/v1/places/{place}"),
     ("GET", "/api/v1/verify/{code}"),
 }
 """The routes of the API that need no token. All others do."""

@@ -1,0 +1,25 @@
+"""The names of places that visitors rate, such as clinics and care homes."""
+
+from __future__ import annotations
+
+from pydantic import BaseModel, Field
+from starlette.responses import JSONResponse, Response
+
+from gateway.api.authentication import Services
+from gateway.api.router_factory import make_router
+from gateway.rpc.methods import rating
+
+router = make_router("ratings", "/places")
+
+
+class RatedPlace(BaseModel):
+    """A place where people are served without a case, and rate their visit."""
+
+    id: str
+    name: dict[str, str] = Field(description="by language")
+
+
+@router.get("/{place:code}", response_model=RatedPlace)
+async def get_rated_place(services: Services, place: str) -> Response:
+    """Get the name of a place that visitors rate. A place that was removed keeps its name."""
+    return JSONResponse(await services.call(rating.get_place_name, place))

@@ -1,0 +1,209 @@
+"""Ratings of clinics and care homes: what their department sees, and that the public learns nothing about a few."""
+
+import uuid
+from datetime import UTC, date, datetime, timedelta
+from itertools import count, pairwise
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from sqlalchemy import text
+
+from chassis.runtime.service import ANONYMOUS
+from cli.demo import sample_venues
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from services.rating.encounters import anonymous_store, venues
+from services.rating.encounters.coercion_flags import Origin
+from services.rating.encounters.rating_content import RatingContent
+from services.rating.encounters.venue_figures import list_place_figures
+from services.rating.rating_side_effects import follow
+from services.rating.rectifications import commands as steps
+from services.rating.rectifications import events
+from services.rating.rectifications import queries as rectifications
+from services.rating.statistics.snapshots import make_snapshot
+from services.rating.statistics.validation import before
+from services.rating.statistics.venue_batches import MonthCount, close_batches, cut_batches, list_published_places
+from tests.support.checks.query_cost import require_same_cost
+from tests.support.rating.encounters import MORNING
+from tests.support.rating.nightly_jobs import COUNTED, NIGHT, pass_night
+from tests.support.rating.transactions import rating_transaction
+
+JANUARY, FEBRUARY, MARCH, APRIL = (date(2026, month, 1) for month in range(1, 5))
+DISTRICTS = count(659001)
+
+
+def names(name):
+    return dict.fromkeys(venues.LANGUAGES, name)
+
+
+class Department:
+    """A department with a district of its own."""
+
+    def __init__(self, database):
+        self.database = database
+        self.officer = Actor("dan", "web", roles=("officer",), department=f"department-{uuid.uuid4()}")
+        self.district = str(next(DISTRICTS))
+
+    def call(self, function, *arguments, actor=None, at=MORNING, **settings):
+        with self.database.transaction() as session:
+            return function(rating_transaction(session, actor or self.officer, at, **settings), *arguments)
+
+    def add(self, name="Home", kind="care-home", *, is_published=True):
+        venue = self.call(venues.add_place, names(name), self.district, None, kind)["id"]
+        self.call(venues.change_place, venue, kind, is_published)
+        return venue
+
+    def release(self, venue, month, good, bad=0):
+        """Give the department ratings, as the nightly job does."""
+
+        def save(tx):
+            for score in [5] * good + [1] * bad:
+                content = RatingContent(score, None, (), "service")
+                where = (self.officer.department, self.district, month)
+                rating = anonymous_store.AnonymousRating(anonymous_store.new_id(), content, *where, place=venue)
+                anonymous_store.add(tx, rating, uuid.uuid4().hex)
+                follow(tx, anonymous_store.opinion_of(rating, "web"))
+
+        self.call(save)
+
+    def published(self, **settings):
+        found = self.call(list_published_places, self.district, "care-home", actor=ANONYMOUS, **settings)
+        return {each["name"]["en"]: each["batch"] for each in found["items"]}
+
+    def count_general(self):
+        total = f"SELECT coalesce(sum(score_1 + score_5 + opened + answered), 0) FROM {COUNTED} WHERE department = :own"  # noqa: S608
+        with self.database.transaction() as session:
+            return session.execute(text(total), {"own": self.officer.department}).scalar_one()
+
+
+@pytest.fixture
+def department(rating_database):
+    return Department(rating_database)
+
+
+def test_rectification_and_figures_name_the_place(rating_database, department):
+    quiet, cold = department.add("A quiet home"), department.add("Cold home")
+    for browser, given_rating in enumerate(({"score": 1, "reasons": ["not-clean"]}, {"score": 5})):
+        department.call(venues.rate_visit, cold, given_rating, Origin(f"{browser}-{cold}"), actor=ANONYMOUS)
+    assert [each["rated"] for each in department.call(list_place_figures)["items"]] == [0, 0], "not yet released"
+    pass_night(rating_database, MORNING + NIGHT)
+    (work,) = department.call(rectifications.list_rectifications, None, None, None)["items"]
+    assert (work["place"], work["place_name"]) == (cold, names("Cold home"))
+    first, second = department.call(list_place_figures)["items"]
+    assert (first["id"], second["id"]) == (cold, quiet)
+    assert (first["rated"], first["good"], first["complaints"]) == (2, 1, [("not-clean", 1)])
+    assert first["rectifications"] == [{"id": work["id"], "status": "open", "is_overdue": False}]
+    assert department.call(list_place_figures, "2026-02")["items"][0]["rated"] == 0
+    department.call(venues.remove_place, cold)
+    assert department.call(rectifications.get_rectification, work["id"])["place_name"] == names("Cold home")
+    assert department.call(venues.get_place_name, cold, actor=ANONYMOUS)["name"] == names("Cold home")
+
+    def escalate(tx):
+        events.escalate(tx, rectifications.ticket_store.load(tx.session, work["id"]), 1, "supervisor")
+
+    department.call(escalate)
+    with rating_database.transaction() as session:
+        assert session.execute(text("SELECT count(*) FROM outbox WHERE strpos(body, :id) > 0"), {"id": cold}).scalar()
+
+
+def test_only_its_officers_publish_a_place_and_only_with_a_kind(rating_database, department):
+    venue = department.add(is_published=False)
+    assert department.published() == {}
+    with pytest.raises(NotFound):
+        Department(rating_database).call(venues.change_place, venue, "care-home", True)
+    for function, *arguments in (
+        (venues.change_place, venue, "care-home", True),
+        (venues.import_places, []),
+        (list_place_figures,),
+    ):
+        with pytest.raises(NotPermitted):
+            department.call(function, *arguments, actor=Actor("bob", "web"))
+    for kind in (None, "hotel"):
+        with pytest.raises(InvalidInput):
+            department.call(venues.change_place, venue, kind, True)
+    department.call(venues.change_place, venue, "care-home", True)
+    assert department.published() == {"Home": None}
+
+
+def test_import_adds_all_rows_or_none_and_can_be_repeated(department):
+    rows = [{"name": names(name), "region": department.district, "kind": "care-home"} for name in "AB"]
+    with pytest.raises(InvalidInput) as refused:
+        department.call(venues.import_places, [rows[0], rows[1] | {"kind": "hotel"}])
+    assert refused.value.faults[0]["pointer"] == "/rows/1/kind"
+    assert department.call(venues.import_places, rows[:1]) == {"added": 1, "known": []}
+    assert department.call(venues.import_places, rows) == {"added": 1, "known": [0]}
+    assert department.published() == {}
+
+
+@pytest.mark.attack("individual ratings are computed from public statistics")
+def test_public_sees_only_the_latest_whole_batch(department):
+    venue = department.add()
+    department.release(venue, JANUARY, 20)
+    department.release(venue, FEBRUARY, 11, 1)
+    department.release(venue, MARCH, 28, 1)
+    department.call(make_snapshot, at=datetime(2026, 2, 27, tzinfo=UTC))
+    assert department.published() == {"Home": None}, "February is not over"
+    department.call(make_snapshot, at=datetime(2026, 3, 10, tzinfo=UTC))
+    period = {"first_month": "2026-01", "last_month": "2026-02"}
+    first = {"Home": period | {"rated": 30, "good_rate": 0.85, "bounds": {"good_rate": "at_least"}}}
+    assert department.published() == department.published(figures_smallest_count=1) == first
+    department.call(close_batches, APRIL)
+    assert department.published() == first, "29 further ratings change nothing"
+    department.release(venue, APRIL, 1)
+    department.call(close_batches, APRIL + timedelta(days=30))
+    assert department.published()["Home"] == first["Home"] | {"first_month": "2026-03", "last_month": "2026-04"}
+
+
+@pytest.mark.attack("individual ratings are computed from public statistics")
+def test_no_rating_is_both_in_a_batch_and_in_the_general_statistics(department):
+    """So no total has a batch in it that could be subtracted."""
+    venue = department.add(kind=None, is_published=False)
+    department.release(venue, JANUARY, 2)
+    department.call(venues.change_place, venue, "care-home", True)
+    department.release(venue, JANUARY, 28, 1)
+    (work,) = department.call(rectifications.list_rectifications, None, None, None)["items"]
+    for action, note in (("verify", None), ("answer", "We heat now.")):
+        department.call(steps.act, work["id"], action, note, None)
+    assert department.count_general() == 2
+    department.call(close_batches, FEBRUARY)
+    assert department.published() == {"Home": None}
+
+
+@pytest.mark.attack("individual ratings are computed from public statistics")
+@given(st.lists(st.tuples(st.integers(0, 40), st.integers(0, 10)), max_size=24), st.sets(st.integers(0, 24)))
+def test_batches_are_large_and_never_overlap_whenever_the_job_runs(counts, nights):
+    months = [MonthCount(before(JANUARY, -at), *each) for at, each in enumerate(counts) if any(each)]
+    batches = []
+    for night in sorted({*nights, 24}):
+        until = batches[-1].last_month if batches else None
+        waiting = [each for each in months if (until or date.min) < each.month < before(JANUARY, -night)]
+        batches += cut_batches(waiting, until, 30)
+    assert batches == cut_batches(months, None, 30)
+    assert all(later.first_month == before(earlier.last_month, -1) for earlier, later in pairwise(batches))
+    for batch in batches:
+        within = [each for each in months if batch.first_month <= each.month <= batch.last_month]
+        assert (batch.good, batch.bad) == (sum(each.good for each in within), sum(each.bad for each in within))
+        assert batch.good + batch.bad >= 30
+    assert sum(map(sum, counts)) - sum(batch.good + batch.bad for batch in batches) < 30
+
+
+def test_lists_cost_the_same_for_many_places(rating_database, department):
+    def add():
+        department.release(department.add(uuid.uuid4().hex), MARCH, 1, 1)
+
+    require_same_cost(rating_database, add, lambda: department.call(list_place_figures)["items"])
+    require_same_cost(rating_database, add, department.published)
+
+
+def test_demo_has_places_with_and_without_a_batch(rating_database):
+    departments = ("civil-affairs", "medical-insurance")
+    officers = {code: Actor("dan", "web", roles=("officer",), department=code) for code in departments}
+    with rating_database.transaction() as session:
+        tx = rating_transaction(session, now=MORNING)
+        for _ in range(2):
+            sample_venues.add(tx, officers)
+        close_batches(tx, FEBRUARY)
+        homes = list_published_places(tx, "511602", "care-home")["items"]
+        session.rollback()
+    assert sorted(home["batch"] is not None for home in homes) == [False, True, True]
