@@ -6,7 +6,7 @@ without a department or a region are in a total, but in no row.
 
 from __future__ import annotations
 
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 
 class RatingFigures(TypedDict):
@@ -37,8 +37,24 @@ class MonthRatings(TypedDict):
     the code of the city or district itself has only its own services."""
 
 
+class BadPlace(TypedDict):
+    name: dict[str, str]
+    bad: int
+
+
+class BadPlaceRatings(TypedDict):
+    """A month's bad ratings of one department's clinics and care homes. They are in no other figure of the report."""
+
+    department: str
+    bad: int
+    places: list[BadPlace]
+    """The worst first, and only those whose count is large enough to show."""
+
+
 class RatingReport(TypedDict):
     smallest_count: int
     """Smaller counts are hidden, and all others are rounded to a multiple of it."""
     current: MonthRatings
     previous: MonthRatings
+    bad_places: NotRequired[list[BadPlaceRatings]]
+    """Not public, so only a leader of the region gets it."""

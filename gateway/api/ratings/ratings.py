@@ -78,7 +78,7 @@ async def get_statistics(
 
     `items` covers all ratings since the beginning, and only `item` and `department` filter it. `figures` covers one
     month, or the last twelve months. `/figures/ratings.csv` has the same statistics for spreadsheets. New ratings are
-    added at night, at least five at once.
+    added at night, at least five at once. Ratings of clinics and care homes are not included.
     """
     statistics = await services.call(rating.get_statistics, item, department, region, month, hall, window, channel)
     return JSONResponse(statistics, headers={"Cache-Control": "public, max-age=10"})

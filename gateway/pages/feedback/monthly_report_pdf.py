@@ -83,7 +83,7 @@ def notes(statistics: PublicStatistics, translate: Catalogue) -> list[str]:
     smallest = statistics.counted["smallest_count"]
     rounded = [translate("public-figures.rounded", count=smallest)] if smallest > 1 else []
     by_default = [translate("public-figures.by-default")] if statistics.counted["total"].get("by_default") else []
-    explained = ("ranked", "responsible", "response-rate", "answered", "followed-rates", "parts")
+    explained = ("ranked", "responsible", "response-rate", "answered", "followed-rates", "parts", "places-apart")
     return [*rounded, *(translate(f"public-figures.{name}") for name in explained), *by_default]
 
 

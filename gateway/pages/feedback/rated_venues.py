@@ -54,10 +54,9 @@ async def add_venue(page: ThisPage) -> Response:
         # a city without a list of offices and halls has no names, so officers type codes
         if typed[field] and known[kind] and typed[field] not in known[kind]:
             return await _list(page, None, known, typed, {field: page.translate("rated-places.choose")})
-    # Version skew with 0.9: its `add_place` takes no kind
-    chosen = (typed["place_kind"],) if typed["place_kind"] else ()
+    place_kind = typed["place_kind"] or None
     try:
-        added = await page.call_as_oneself(rating.add_place, names, typed["region"], typed["hall"] or None, *chosen)
+        added = await page.call_as_oneself(rating.add_place, names, typed["region"], typed["hall"] or None, place_kind)
     except InvalidInput as error:
         field_error = error.faults[0]
         at = field_error["pointer"].rpartition("/")[2].replace("kind", "place_kind")

@@ -12,13 +12,14 @@ from dataclasses import dataclass
 from typing import Final
 
 from chassis.domain.responses.case_report import ReportFinding
+from chassis.domain.responses.rating_report import BadPlaceRatings
 from gateway.pages.report.figures import BAD, DECIDED, GOOD_RATE, ON_TIME, RATED, SETTLED
 from gateway.pages.report.queries import Report, Row
 from gateway.usecases.monthly_findings import MIN_PEOPLE, list_facts, name_kind
 
 MAX_CONCERNS: Final = 5
 
-_BROKEN_PROMISES: Final = ("overdue", "late", "bad")
+_BROKEN_PROMISES: Final = ("overdue", "late", "bad", "bad-places")
 _COUNTER: Final = "counter"
 
 
@@ -43,6 +44,8 @@ def choose_concerns(report: Report) -> list[Concern]:
     # a newer `cases` may find what this gateway has no words for
     findings = [finding for finding in report.cases["findings"] if f"finding.{name_kind(finding)}" in translate]
     candidates += [_describe_finding(finding, report) for finding in findings]
+    if report.ratings:
+        candidates += [_describe_places(each, report) for each in report.ratings.get("bad_places", [])]
     candidates.sort(key=_rank)
     worst = {concern.kind: concern for concern in reversed(candidates)}
     reserved = [worst[kind] for kind in _BROKEN_PROMISES if kind in worst and worst[kind].count >= MIN_PEOPLE]
@@ -88,6 +91,24 @@ def _describe_department(row: Row, report: Report) -> Iterator[Concern]:
         if current.read(SETTLED).number is not None:
             reasons.append(translate("concern.settled", settled=current.format(SETTLED)))
         yield describe("bad", int(bad), previous.format(BAD) if previous.ratings else "", *reasons)
+
+
+def _describe_places(rated: BadPlaceRatings, report: Report) -> Concern:
+    translate = report.translate
+    named = [
+        translate("concern.bad-place", name=translate.pick(venue["name"]), count=f"{venue['bad']:,}")
+        for venue in rated["places"]
+    ]
+    return Concern(
+        kind="bad-places",
+        count=rated["bad"],
+        number=f"{rated['bad']:,}",
+        unit=translate("concern.bad-unit"),
+        before="",
+        title=translate("concern.bad-places"),
+        reasons=[*named, translate("concern.bad-places-why")],
+        responsible=report.name_department(rated["department"]),
+    )
 
 
 def _describe_finding(finding: ReportFinding, report: Report) -> Concern:

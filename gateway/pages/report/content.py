@@ -178,6 +178,8 @@ def _write_ratings_note(report: Report) -> str:
         notes.append(report.translate("report.ratings-note"))
     if report.awaits_ratings(report.month):
         notes.append(report.translate("report.ratings-pending", day=_format_completion(report)))
+    if report.ratings:
+        notes.append(report.translate("report.places-apart"))
     return " · ".join(notes)
 
 

@@ -103,6 +103,12 @@ class Report:
         name = self.translate.pick(finding["department_name"])
         return name or self.translate.word("department", finding["department"])
 
+    def name_department(self, code: str) -> str:
+        for row in self.cases["departments"]:
+            if row["department"] == code:
+                return self._name_department(row)
+        return self.translate.word("department", code)
+
     def _name_department(self, row: DepartmentRow) -> str:
         name = self.translate.pick(row["name"]) or self.translate.word("department", row["department"])
         if not row["successor"]:

@@ -1,4 +1,5 @@
-"""The ratings in the leaders' report. They are the public ones, so everybody may read them."""
+"""The ratings in the leaders' report. They are the public ones, so everybody may read them. Only leaders also get
+the bad ratings of clinics and care homes."""
 
 from __future__ import annotations
 
@@ -9,9 +10,11 @@ from chassis.domain.responses.rating_report import MonthRatings, RatingFigures, 
 from chassis.domain.small_count_suppression import Suppression
 from onehall.contracts import region_code
 from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.regions import code_prefix
 from services.rating.statistics import store
 from services.rating.statistics.region_rows import sum_districts
 from services.rating.statistics.validation import before, month_of
+from services.rating.statistics.venue_report import list_bad_places
 from services.rating.statistics.views import row_view
 from services.rating.transaction import Transaction
 
@@ -24,11 +27,15 @@ def get_rating_report(tx: Transaction, month: str, region: str | None = None) ->
     if region and not region_code.PATTERN.fullmatch(str(region)):
         raise InvalidInput([Fault(pointer="/region", rule="pattern", value=region_code.PATTERN.pattern)])
     hiding = Suppression(tx.settings.figures_smallest_count)
-    return {
+    report: RatingReport = {
         "smallest_count": hiding.smallest,
         "current": _load_month(tx, first_day, region, hiding),
         "previous": _load_month(tx, before(first_day, 1), region, hiding),
     }
+    own = tx.actor.leader_region if tx.actor.is_leader else None
+    if own and region and region.startswith(code_prefix(own)):
+        report["bad_places"] = list_bad_places(tx, first_day, region)
+    return report
 
 
 def _load_month(tx: Transaction, month: date, region: str | None, hiding: Suppression) -> MonthRatings:

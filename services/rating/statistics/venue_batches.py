@@ -106,7 +106,7 @@ def list_published_places(tx: Transaction, district: str | None, kind: str | Non
         kind = next((each for each in KINDS if (district, each) in offered), KINDS[0])
     values = {"district": district, "kind": kind, "limit": MAX_LISTED + 1}
     rows = tx.session.execute(_PUBLISHED, values).all() if (district, kind) in offered else []
-    hiding = _find_suppression(tx)
+    hiding = find_suppression(tx)
     return PublishedPlaces(
         districts={code: tx.places.names.get(code, {}) for code in districts},
         district=district if district in districts else None,
@@ -117,7 +117,7 @@ def list_published_places(tx: Transaction, district: str | None, kind: str | Non
     )
 
 
-def _find_suppression(tx: Transaction) -> Suppression:
+def find_suppression(tx: Transaction) -> Suppression:
     return Suppression(max(_MIN_ROUNDING, tx.settings.figures_smallest_count))
 
 

@@ -21,6 +21,7 @@ from services.rating.rating_side_effects import follow
 from services.rating.rectifications import commands as steps
 from services.rating.rectifications import events
 from services.rating.rectifications import queries as rectifications
+from services.rating.statistics.report import get_rating_report
 from services.rating.statistics.snapshots import make_snapshot
 from services.rating.statistics.validation import before
 from services.rating.statistics.venue_batches import MonthCount, close_batches, cut_batches, list_published_places
@@ -186,6 +187,21 @@ def test_batches_are_large_and_never_overlap_whenever_the_job_runs(counts, night
         assert (batch.good, batch.bad) == (sum(each.good for each in within), sum(each.bad for each in within))
         assert batch.good + batch.bad >= 30
     assert sum(map(sum, counts)) - sum(batch.good + batch.bad for batch in batches) < 30
+
+
+def test_only_its_leaders_see_the_bad_ratings_of_an_unpublished_home(department):
+    department.release(department.add("Cold", is_published=False), JANUARY, 3, 11)
+    department.release(department.add("Small"), JANUARY, 0, 4)
+
+    def load(actor, month="2026-01"):
+        return department.call(get_rating_report, month, department.district, actor=actor).get("bad_places")
+
+    leader = Actor("lea", "web", roles=("leader",), leader_region=department.district)
+    named = [{"name": names("Cold"), "bad": 10}]
+    assert load(leader) == [{"department": department.officer.department, "bad": 15, "places": named}]
+    assert load(leader, "2026-02") == []
+    neighbour = Actor("lea", "web", roles=("leader",), leader_region="511600")
+    assert [load(actor) for actor in (ANONYMOUS, department.officer, neighbour)] == [None] * 3
 
 
 def test_lists_cost_the_same_for_many_places(rating_database, department):

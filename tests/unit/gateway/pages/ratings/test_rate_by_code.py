@@ -168,7 +168,7 @@ def test_officers_choose_region_and_hall_from_what_their_department_has():
     assert (refused.status_code, "Choose one from the list" in refused.text) == (422, True)
     assert rpc.of("rating.add_place") == []
     assert gateway.post("/department/places", data=typed, headers=ENGLISH).status_code == 303
-    ((_, region, hall),) = rpc.of("rating.add_place")
+    ((_, region, hall, _),) = rpc.of("rating.add_place")
     assert (region, hall) == ("511602", "civic-centre")
 
 

@@ -63,6 +63,14 @@ def test_ratings_are_those_of_the_month_and_region_that_cases_has_chosen():
     assert rpc.of("rating.get_rating_report") == [("2026-11", None)]
 
 
+def test_bad_care_homes_are_a_problem_and_the_totals_say_that_they_lack_them():
+    homes = {"department": "health", "bad": 10, "places": [{"name": named("东篱养老院", "East"), "bad": 5}]}
+    page = open_page(rated=RATED | {"bad_places": [homes]})
+    assert "卫健委 10 条差评" in list_concerns(page)
+    assert "东篱养老院约 5 条" in page
+    assert "评价不含诊所和养老机构" in page
+
+
 def test_the_top_says_how_many_decisions_were_late_and_whether_ratings_are_rounded():
     page = open_page()
     assert "办结 1,000 件，其中超期办结 21 件" in page
