@@ -47,9 +47,9 @@ class Hall:
 
     def __init__(self, database: Database) -> None:
         subject = str(uuid.uuid4())
-        self._client = make_gateway_client(
-            Calls(database, find_applicants_and_wards=[subject], get_known_facts=ACCOUNT)
-        )
+        calls = Calls(database, find_applicants_and_wards=[subject], get_known_facts=ACCOUNT)
+        calls.answers["rating.write_message"] = {"id": subject, "department": "civil-affairs", "due_on": "2026-03-09"}
+        self._client = make_gateway_client(calls)
         self.description = Description(api_document())
         self.citizen = self.person(sub=subject)
         self.clerk = self.person(sub="carol", roles=["clerk"], channel="hall")
@@ -192,6 +192,22 @@ def have_evidence_fetched(hall: Hall) -> None:
         reader.get(f"/cases/{number}/evidence")
 
 
+def object_to_a_certificate(hall: Hall) -> None:
+    """Object in a draft to a permit that was issued here."""
+    citizen, officer = hall.citizen, hall.officer("civil-affairs")
+    own = {"full_name": ACCOUNT["name"], "id_number": ID_NUMBER}
+    number = citizen.post("/cases", item="residence-permit", form=hall.example("residence-permit") | own)["number"]
+    officer.act(number, "accept")
+    officer.act(number, "approve")
+    permit = {"code": "permit", "name": {"zh-Hans": "居住证"}, "required": True, "source": "applicant"}
+    permit |= {"holder": "applicant", "proofs": ["residence-permit-card"]}
+    item = ServiceItem(shipped().get("elderly-card").description | {"documents": [permit]})
+    draft = citizen.post("/drafts", item="elderly-card", form=own)["id"]
+    with patch.object(Transaction, "item", return_value=item):
+        citizen.post(f"/drafts/{draft}/evidence", documents={"permit": None})
+        assert citizen.post(f"/drafts/{draft}/evidence/permit/objection", note="an old address")["message"]
+
+
 def evidence_request_id(citizen: Person, number: str) -> str:
     """Return the id of the only request for evidence about this case."""
     [request] = [each["id"] for each in citizen.get(f"/cases/{number}/evidence")["items"] if each["status"] == "asked"]
@@ -213,6 +229,7 @@ def have_a_child(hall: Hall) -> None:
     hall.citizen.get(path)
     hall.citizen.get(f"/cases/{number}/evidence")
     hall.citizen.post(f"/cases/{number}/evidence/birth-certificate", action="use", reason="so")
+    hall.citizen.post(f"/cases/{number}/evidence/birth-certificate/objection", fields=["child_name"])
     hall.citizen.get(f"/cases/{number}/evidence")
     insurer = hall.officer("medical-insurance")
     insurer.act(numbers["newborn-insurance"], "accept")
@@ -233,6 +250,7 @@ def test_every_response_about_cases_conforms_to_openapi(hall: Hall) -> None:
         story(hall)
     record_an_inspection(hall)
     choose_a_linked_document(hall)
+    object_to_a_certificate(hall)
     assert hall.description.giving_json(ABOUT_CASES) - hall.description.answered == set()
 
 
