@@ -23,16 +23,16 @@ def list_prefill_offers(
     for offer in offers:
         evidence: Mapping[str, Any] = offer["evidence"] or {}
         status = evidence.get("status", "")
+        if status == "provided":
+            # a record that has arrived since the last press fills them in with the next
+            status = ""
         concerned = filled if status == "used" else empty
         for choice in offer["choices"]:
-            fills = [name for name in choice["record"]["fills"] if name in concerned] if "record" in choice else []
+            if "record" not in choice:
+                continue
+            fills = [name for name in choice["record"]["fills"] if name in concerned]
             if fills:
-                # a record that has arrived since the last press fills them in with the next
-                offered = Offered(
-                    offer["document"],
-                    page.translate.pick(choice["paper_name"]),
-                    "" if status == "provided" else status,
-                    describe_choices([choice], item, page.translate),
-                )
+                name = page.translate.pick(choice["paper_name"])
+                offered = Offered(offer["document"], name, status, describe_choices([choice], item, page.translate))
                 found.append((offered, titles_of(fills, item, page.translate)))
     return found

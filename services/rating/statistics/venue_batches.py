@@ -101,11 +101,14 @@ def list_published_places(tx: Transaction, district: str | None, kind: str | Non
     a kind, take the first that has any."""
     offered = {(row.district, row.place_kind) for row in tx.session.execute(_OFFERED)}
     districts = sorted({code for code, _ in offered})
-    district = district or next(iter(districts), None)
+    if districts and not district:
+        district = districts[0]
     if kind not in KINDS:
-        kind = next((each for each in KINDS if (district, each) in offered), KINDS[0])
-    values = {"district": district, "kind": kind, "limit": MAX_LISTED + 1}
-    rows = tx.session.execute(_PUBLISHED, values).all() if (district, kind) in offered else []
+        kind = _find_first_kind(offered, district)
+    rows = []
+    if (district, kind) in offered:
+        values = {"district": district, "kind": kind, "limit": MAX_LISTED + 1}
+        rows = list(tx.session.execute(_PUBLISHED, values))
     hiding = find_suppression(tx)
     return PublishedPlaces(
         districts={code: tx.places.names.get(code, {}) for code in districts},
@@ -115,6 +118,13 @@ def list_published_places(tx: Transaction, district: str | None, kind: str | Non
         items=[PublishedPlace(name=row.name, batch=_batch_view(row, hiding)) for row in rows[:MAX_LISTED]],
         has_more=len(rows) > MAX_LISTED,
     )
+
+
+def _find_first_kind(offered: set[tuple[str, str]], district: str | None) -> str:
+    for kind in KINDS:
+        if (district, kind) in offered:
+            return kind
+    return KINDS[0]
 
 
 def find_suppression(tx: Transaction) -> Suppression:
