@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from chassis.domain.responses.notices import NoticeToSeal, number_of
+from chassis.domain.responses.notices import NoticeToSeal, format_notice_number
 from gateway.i18n import CATALOGUES
 from gateway.official_seals.seal_position import position_of
 from gateway.official_seals.service import PDF, Document, Refused, Sealed
@@ -39,7 +39,7 @@ def _describe_notice(request: NoticeToSeal) -> dict[str, Any]:
     notice = request["notice"]
     return {
         "name": {SEALED_LANGUAGE: name_notice(notice, CATALOGUES[SEALED_LANGUAGE])},
-        "number": number_of(notice),
+        "number": format_notice_number(notice),
         "issuer": {
             "name": notice["issuer"],
             "authority": request["authority"],

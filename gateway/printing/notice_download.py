@@ -6,7 +6,7 @@ from typing import Final
 
 from starlette.responses import Response
 
-from chassis.domain.responses.notices import Notice, number_of
+from chassis.domain.responses.notices import Notice, format_notice_number
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.store import FileStore
 from gateway.i18n import CATALOGUES, Catalogue
@@ -54,5 +54,5 @@ def _respond(notice: Notice, translate: Catalogue, document: bytes, media_type: 
     extension = media_type.rpartition("/")[2]
     title = notices.name_notice(notice, translate)
     name = build_file_name(title, translate.pick(notice["item_name"]), extension=extension)
-    headers = {"Content-Disposition": attachment(name, f"{number_of(notice)}.{extension}")}
+    headers = {"Content-Disposition": attachment(name, f"{format_notice_number(notice)}.{extension}")}
     return Response(document, media_type=media_type, headers=printer.HEADERS | headers)

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 
 from chassis.domain.remedies import describe_remedy
-from chassis.domain.responses.notices import Notice, number_of
+from chassis.domain.responses.notices import Notice, format_notice_number
 from gateway.i18n import Catalogue
 from gateway.printing.certificates.template_context import date_line, describe_code
 from gateway.printing.typesetting import script_of
@@ -47,7 +47,7 @@ def template_data(notice: Notice, translate: Catalogue, base_url: str) -> dict[s
         "department": department,
         "day": {"year": issued.year, "month": issued.month, "day": issued.day},
         "number-label": translate("result.number"),
-        "number": number_of(notice),
+        "number": format_notice_number(notice),
         "photo": None,
         "lines": lines,
         "columns": [translate("result.column-field"), translate("result.column-answer")],
@@ -59,7 +59,7 @@ def template_data(notice: Notice, translate: Catalogue, base_url: str) -> dict[s
         "valid": None,
         "qr": None,
         "verify": "",
-        "footer": number_of(notice),
+        "footer": format_notice_number(notice),
     }
     if "code" in notice:
         data |= describe_code(notice["code"], translate, base_url)

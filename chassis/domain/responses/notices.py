@@ -78,6 +78,6 @@ class VerifiedNotice(NoticeSummary):
     """of the sealed file"""
 
 
-def number_of(notice: Notice) -> str:
+def format_notice_number(notice: Notice) -> str:
     # the letter keeps it apart from the numbers of results
     return f"{notice['case']}-N{notice['sequence']}"

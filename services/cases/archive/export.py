@@ -9,7 +9,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.case_record import SCHEMA_VERSION, CaseRecord, Export, Licence, Offer, Office
-from chassis.domain.responses.notices import Notice, number_of
+from chassis.domain.responses.notices import Notice, format_notice_number
 from chassis.domain.text_placeholders import UNREADABLE
 from chassis.domain.working_days import start_of
 from chassis.util.timestamps import time_view
@@ -98,9 +98,9 @@ def _collect_notices(tx: Transaction, found: store.LoadedCase, inventory: Invent
     for notice in notices:
         if sealed := notice["sealed"]:
             issued_at = start_of(date.fromisoformat(notice["issued_on"]))
-            inventory.add_sealed("notices", sealed, "sealed", number_of(notice), issued_at)
+            inventory.add_sealed("notices", sealed, "sealed", format_notice_number(notice), issued_at)
         elif notice["seal"] == "awaited":
-            inventory.add_gap("seal-awaited", number_of(notice))
+            inventory.add_gap("seal-awaited", format_notice_number(notice))
     return notices
 
 

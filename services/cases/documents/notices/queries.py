@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from chassis.domain.responses.notices import Notice, NoticeKind, NoticeSummary, VerifiedNotice, number_of
+from chassis.domain.responses.notices import Notice, NoticeKind, NoticeSummary, VerifiedNotice, format_notice_number
 from chassis.domain.responses.records import SealState
 from chassis.domain.working_days import day_of
 from onehall.contracts import access, events
@@ -73,7 +73,7 @@ def find_verification(tx: Transaction, code_hash: bytes) -> VerifiedNotice | Non
         issued_on=notice["issued_on"],
         withdrawn_on=notice["withdrawn_on"],
         seal=notice["seal"],
-        number=number_of(notice),
+        number=format_notice_number(notice),
         item_name=notice["item_name"],
         department=notice["department"],
         issuer=notice["issuer"],
