@@ -466,6 +466,7 @@ CREATE TABLE messages (
     encrypted_competent bytea,
     encrypted_request bytea,
     is_objection boolean DEFAULT false NOT NULL,
+    is_restricted boolean DEFAULT false NOT NULL,
     CONSTRAINT messages_address_check CHECK ((length(address) <= 200)),
     CONSTRAINT messages_check CHECK ((merged_into <> id)),
     CONSTRAINT messages_check1 CHECK (((latitude IS NULL) = (longitude IS NULL))),
@@ -791,7 +792,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0034');
+INSERT INTO alembic_version VALUES ('0035');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
