@@ -160,24 +160,36 @@ def _list_own_needs(tx: Transaction, draft: Draft) -> dict[str, _Need]:
 
 def _list_needs(catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, Any]) -> dict[str, _Need]:
     """Return the records by their codes in the form."""
-    if not item.is_joint:
-        documents = list_record_documents(item.description, answers)
-        return {code: _Need(item.code, found, answers, found.rule.fills) for code, found in documents.items()}
-    parts = {part.item: part for part in item.parts if part.item in catalogue and part.is_asked(answers)}
-    if not any(list_rules(catalogue.get(code).description) for code in parts):
-        return {}
+    if item.is_joint:
+        return _list_bundle_needs(catalogue, item, answers)
     needs = {}
-    for part in parts.values():
-        own = catalogue.get(part.item).description
-        form = part.form_of(answers, own.get("form", {"properties": {}}))
-        if part.needs:
-            # it begins later, so it has no case to take the record
+    for code, document in list_record_documents(item.description, answers).items():
+        needs[code] = _Need(item.code, document, answers, document.rule.fills)
+    return needs
+
+
+def _list_bundle_needs(catalogue: Catalogue, bundle: ServiceItem, answers: Mapping[str, Any]) -> dict[str, _Need]:
+    """A record serves one case. So a material that several parts share has none, nor has a part that begins later."""
+    needs = {}
+    for part in bundle.parts:
+        if part.needs or part.item not in catalogue or not part.is_asked(answers):
             continue
-        for code, found in list_record_documents(own, form).items():
-            fills = {part.fields[name]: source for name, source in found.rule.fills.items() if name in part.fields}
-            needs[joint_code(part.documents, code)] = _Need(part.item, found, form, fills)
-    shared = list_shared(catalogue, item, answers)
+        description = catalogue.get(part.item).description
+        if not list_rules(description):
+            continue
+        form = part.form_of(answers, description.get("form", {"properties": {}}))
+        for code, document in list_record_documents(description, form).items():
+            fills = _rename_fills(document.rule.fills, part.fields)
+            needs[joint_code(part.documents, code)] = _Need(part.item, document, form, fills)
+    if not needs:
+        return {}
+    shared = list_shared(catalogue, bundle, answers)
     return {code: need for code, need in needs.items() if code not in shared}
+
+
+def _rename_fills(fills: Mapping[str, str], names_in_bundle: Mapping[str, str]) -> dict[str, str]:
+    """Return what a record fills in, under the bundle's names for a part's questions."""
+    return {names_in_bundle[name]: source for name, source in fills.items() if name in names_in_bundle}
 
 
 def _load_offered(tx: Transaction, applicant: str) -> dict[str, RecordSource]:
