@@ -94,7 +94,7 @@ class Objector:
         text = "\n".join([await self.write_heading(disputed), *self._list_lines(objection)])
         # the same objection writes one message, however often it is sent
         key = hashlib.sha256(f"{disputed['evidence']['id']}\n{text}".encode()).hexdigest()
-        message = {"kind": "help", "text": text, "is_objection": True}
+        message = {"kind": "help", "text": text, "is_objection": True, "is_restricted": disputed["is_restricted"]}
         write = rating.write_at_counter if self.is_at_counter else rating.write_message
         try:
             sent = await calls.call(write, message, recipient, None, key)

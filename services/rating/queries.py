@@ -17,7 +17,9 @@ from services.rating.encounters import store as encounters
 from services.rating.encounters.anonymous_queries import may_read_rating
 from services.rating.encounters.views import named_view
 from services.rating.feedback_tickets import store as ticket_store
-from services.rating.feedback_tickets.domain import RECTIFICATION, parties_of
+from services.rating.feedback_tickets.domain import MESSAGE, RECTIFICATION, parties_of
+from services.rating.messages import store as message_store
+from services.rating.messages.domain import require_not_withheld
 from services.rating.pictures.queries import stored
 from services.rating.pictures.store import list_of_opinions
 from services.rating.pictures.views import pictures_view
@@ -96,6 +98,8 @@ def _may_view(tx: Transaction, owner_id: str) -> bool:
         joint_item = rated_parts.load_joint_item(tx, known.number) if known.kind == RECTIFICATION else None
         if not parties_of(tx.actor, known, joint_item):
             return False
+        if known.kind == MESSAGE:
+            require_not_withheld(tx.actor, known, message_store.load(tx, known.id))
         access_log.log_ticket_access(tx, known)
         return True
     case = encounters.get_rated_case(tx.session, owner_id)

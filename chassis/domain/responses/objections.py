@@ -37,3 +37,5 @@ class Disputable(TypedDict):
     name: LanguageText
     number: str
     fields: list[DisputedField]
+    is_restricted: bool
+    """whether only a session that may read records sees it"""

@@ -136,6 +136,9 @@ class ListedMessage(BaseModel):
     changed_at: datetime
     closed_at: datetime | None
     beginning: str | None = Field(default=None, description="the beginning of the text; in lists only")
+    is_withheld: bool = Field(
+        default=False, description="whether it objects to a record that this token may not read, so it has no texts"
+    )
 
 
 class Message(ListedMessage):

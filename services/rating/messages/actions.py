@@ -87,6 +87,7 @@ def act_on_message(
         return described(tx, ticket.id)
     require_readable(tx.actor, ticket)
     message = store.load(tx, ticket.id)
+    domain.require_not_withheld(tx.actor, ticket, message)
     step = domain.require_action(tx.actor, ticket, message, action)
     tickets.require_read(tx, ticket, details.get("revision"))
     text = require_text(note, "/note", needed=step.needs_text)

@@ -11,8 +11,9 @@ from datetime import date
 from types import MappingProxyType
 from typing import Any, Final
 
-from onehall.contracts.actors import Actor
-from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.actors import IN_PERSON, Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, StepUpRequired
+from onehall.contracts.record_access import can_read_record, find_record_refusal
 from services.rating.feedback_tickets.domain import (
     ASKER,
     DEPARTMENT,
@@ -57,6 +58,7 @@ class Message:
     - `is_at_front_office`: no department was found for the message, or the one that had it has given it back. So a
       front office passes it on.
     - `is_objection`: it disputes a fetched document. The answer is about one person's data, so it is never merged.
+    - `is_restricted`: it disputes a record or a listed document, so its writer reads it under the rule for records.
     - `own_due_on`, `own_due_stage`: the time limit that a message had when it was merged into another one, or another
       one into it. It has this limit again if the two are separated.
     """
@@ -75,6 +77,7 @@ class Message:
     own_due_on: date | None = None
     own_due_stage: int = 0
     is_objection: bool = False
+    is_restricted: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -156,6 +159,20 @@ def _is_left(action: str, ticket: Ticket, message: Message) -> bool:
         "refuse_publication": message.publication in (WISHED, PUBLISHED),
         "keep_private": message.publication in (WISHED, PUBLISHED),
     }.get(action, True)
+
+
+def is_withheld(actor: Actor, ticket: Ticket, message: Message) -> bool:
+    """Return whether the actor is the writer, but in a session that may not read the record which the message is about.
+    An impostor can reach level 2."""
+    return message.is_restricted and ASKER in parties_of(actor, ticket) and not can_read_record(actor)
+
+
+def require_not_withheld(actor: Actor, ticket: Ticket, message: Message) -> None:
+    if not is_withheld(actor, ticket, message):
+        return
+    if find_record_refusal(actor) == "level":
+        raise StepUpRequired(IN_PERSON)
+    raise NotPermitted("read_message")
 
 
 def require_writer(actor: Actor) -> str:

@@ -14,6 +14,7 @@ from chassis.domain.working_days import day_of
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.record_access import can_read_record
 from onehall.contracts.regions import is_within
 from services.rating import access_log
 from services.rating.domain import is_name
@@ -79,9 +80,10 @@ def list_statuses(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
 
 
 def described(tx: Transaction, message_id: str) -> dict[str, Any]:
-    """Return a message with its history as the actor sees it. The caller must have checked that the actor may read
-    it."""
+    """Return a message with its history as the actor sees it. The caller must have checked that the actor is a
+    party to it."""
     ticket, message = require_ticket(tx, message_id), store.load(tx, message_id)
+    domain.require_not_withheld(tx.actor, ticket, message)
     access_log.log_ticket_access(tx, ticket)
     entries = ticket_store.list_entries(tx, ticket.id)
     shown = message_view(tx, ticket, message) | {
@@ -165,17 +167,18 @@ def list_own_messages(tx: Transaction, cursor: str | None, limit: int | None) ->
 
 def list_answers(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, str]]:
     """Return the department's last answer to each of these messages, for the inbox. Messages that the caller has not
-    written are left out."""
+    written, or may not read in this session, are left out."""
     writer = domain.require_writer(tx.actor)
     if len(ids) > MAX_IDS:
         raise InvalidInput([Fault(pointer="/ids", rule="maxItems", value=MAX_IDS)])
-    return store.list_answers(tx, writer, [each for each in ids if is_name(each)])
+    valid_ids = [each for each in ids if is_name(each)]
+    return store.list_answers(tx, writer, valid_ids, with_restricted=can_read_record(tx.actor))
 
 
 def list_written(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List the caller's own messages with all their texts. This is a part of the export of all their personal data."""
     listed = list_own_messages(tx, cursor, limit)
-    ids = [each["id"] for each in listed["items"]]
+    ids = [each["id"] for each in listed["items"] if not each["is_withheld"]]
     pictures = list_pictures(tx.session, ids)
     histories = {
         ticket: [entry_view(entry) | {"pictures": pictures.get((ticket, entry.sequence), [])} for entry in entries]
@@ -259,9 +262,13 @@ def _page(tx: Transaction, listed: dict[str, Any]) -> dict[str, Any]:
     tickets_listed: list[Ticket] = listed["items"]
     known = store.load_with_beginnings(tx, [ticket.id for ticket in tickets_listed], BEGINNING)
     access_log.log_messages_access(tx, tickets_listed)
-    items = [
-        message_view(tx, ticket, known[ticket.id][0]) | {"beginning": known[ticket.id][1]} for ticket in tickets_listed
-    ]
+    items = []
+    for ticket in tickets_listed:
+        message, beginning = known[ticket.id]
+        view = message_view(tx, ticket, message) | {"beginning": beginning, "is_withheld": False}
+        if domain.is_withheld(tx.actor, ticket, message):
+            view |= {"beginning": None, "competent": None, "is_withheld": True}
+        items.append(view)
     return listed | {"items": items}
 
 

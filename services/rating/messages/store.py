@@ -56,6 +56,7 @@ _ANSWERS = text(
     SELECT DISTINCT ON (entry.matter) entry.matter, entry.sequence, entry.department, entry.text, entry.encrypted_text
     FROM matter_entries AS entry JOIN matters ON matters.id = entry.matter
     WHERE entry.matter = ANY (:ids) AND matters.asker = :asker AND matters.kind = 'message' AND entry.action = 'answer'
+        AND (:with_restricted OR NOT (SELECT is_restricted FROM messages WHERE messages.id = entry.matter))
     ORDER BY entry.matter, entry.sequence DESC
     """
 )
@@ -162,8 +163,8 @@ def list_merged_limits(session: Session, message_id: str) -> list[date]:
     return list(session.execute(_MERGED_LIMITS, {"id": message_id}).scalars())
 
 
-def load_with_beginnings(tx: Transaction, ids: Sequence[str], length: int) -> dict[str, tuple[Message, str]]:
-    """Return messages by their ids, each with the first characters of its text."""
+def load_with_beginnings(tx: Transaction, ids: Sequence[str], length: int | None) -> dict[str, tuple[Message, str]]:
+    """Return messages by their ids, each with the first characters of its text, or all if `length` is None."""
     rows = tx.session.execute(_WITH_BEGINNING, {"ids": list(ids)}) if ids else ()
     return {row.id: (_read(tx, row), tx.texts.read(tables.ENTRIES, row, "text")[:length]) for row in rows}
 
@@ -172,10 +173,13 @@ def change_writer(session: Session, previous: str, account: str) -> None:
     session.execute(_CHANGE_WRITER, {"former": previous, "account": account})
 
 
-def list_answers(tx: Transaction, asker: str, ids: Sequence[str]) -> dict[str, dict[str, str]]:
+def list_answers(
+    tx: Transaction, asker: str, ids: Sequence[str], *, with_restricted: bool
+) -> dict[str, dict[str, str]]:
     """List the department's last answer to each of these messages. Messages that the account `asker` has not written
     are left out."""
-    rows = tx.session.execute(_ANSWERS, {"asker": asker, "ids": list(ids)}) if ids else ()
+    values = {"asker": asker, "ids": list(ids), "with_restricted": with_restricted}
+    rows = tx.session.execute(_ANSWERS, values) if ids else ()
     return {
         row.matter: {"department": row.department, "text": tx.texts.read(tables.ENTRIES, row, "text")} for row in rows
     }

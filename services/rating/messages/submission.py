@@ -112,7 +112,8 @@ def _write(
     location = (written.latitude, written.longitude, written.address)
     added = Message(begun.id, WISHED if written.is_public else PRIVATE, *location, is_at_front_office=not is_sorted)
     if message.get("is_objection") is True:
-        added = replace(added, publication=PRIVATE, is_objection=True)
+        is_restricted = message.get("is_restricted") is True
+        added = replace(added, publication=PRIVATE, is_objection=True, is_restricted=is_restricted)
     store.add(tx, added, request_key, request)
     pictures.use(tx, begun, sent)
     emit(tx, begun, MessageReceived)

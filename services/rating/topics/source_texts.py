@@ -12,9 +12,10 @@ from onehall.contracts.authorization import Target
 from onehall.contracts.regions import is_competent
 from services.rating import access_log
 from services.rating.domain import may_see
-from services.rating.feedback_tickets.domain import Ticket, parties_of
+from services.rating.feedback_tickets.domain import parties_of
 from services.rating.feedback_tickets.store import load_all
-from services.rating.texts import tables
+from services.rating.messages.domain import is_withheld
+from services.rating.messages.store import load_with_beginnings
 from services.rating.topics.grouping import MESSAGES
 from services.rating.townships import find_township
 from services.rating.transaction import Transaction
@@ -34,9 +35,6 @@ _RATINGS: Final = text(
         encrypted_comment
     FROM anonymous_ratings WHERE id = ANY (:ids)
     """
-)
-_TEXTS: Final = text(
-    "SELECT matter, sequence, text, encrypted_text FROM matter_entries WHERE matter = ANY (:ids) AND sequence = 1"
 )
 
 
@@ -73,9 +71,14 @@ def _read_ratings(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
 
 
 def _read_messages(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, Any]]:
-    readable: list[Ticket] = [ticket for ticket in load_all(tx.session, ids) if parties_of(tx.actor, ticket)]
-    rows = tx.session.execute(_TEXTS, {"ids": [ticket.id for ticket in readable]})
-    texts = {row.matter: tx.texts.read(tables.ENTRIES, row, "text") for row in rows}
+    tickets = [ticket for ticket in load_all(tx.session, ids) if parties_of(tx.actor, ticket)]
+    messages = load_with_beginnings(tx, [ticket.id for ticket in tickets], length=None)
+    readable = []
+    texts = {}
+    for ticket in tickets:
+        message, texts[ticket.id] = messages[ticket.id]
+        if not is_withheld(tx.actor, ticket, message):
+            readable.append(ticket)
     access_log.log_messages_access(tx, readable)
     return {
         ticket.id: {

@@ -4,6 +4,7 @@ import threading
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -19,11 +20,15 @@ from onehall.contracts.errors import (
     NotFound,
     NotPermitted,
     ServiceUnavailable,
+    StepUpRequired,
     TextChanged,
     TooManyAttempts,
 )
 from onehall.contracts.events import StaffAppointed, StaffLeft
 from services.rating.messages import actions, name_review, queries, store, submission
+from services.rating.queries import get_picture
+from services.rating.topics import source_texts
+from services.rating.topics.grouping import MESSAGES
 from tests.support.checks.replicated_commits import awaits_replication
 from tests.support.checks.sql_counter import counting
 from tests.support.rating.messages import DAY, MONDAY, Hall
@@ -225,6 +230,42 @@ def test_an_objection_is_neither_merged_nor_published(hall):
     hall.act(hall.officer, objection, "answer", "It is corrected.")
     with pytest.raises(ActionNotAllowed):
         hall.act(hall.officer, objection, "publish")
+
+
+@pytest.mark.parametrize(
+    ("session", "refusal"), [({"acr": 2}, StepUpRequired), ({"client": "some-app"}, NotPermitted)], ids=["level", "app"]
+)
+def test_an_objection_to_a_record_is_read_only_by_a_session_that_may_read_the_record(hall, session, refusal):
+    writer = replace(hall.officer_of(hall.parks), acr=3)
+    other_session = replace(writer, **session)
+    _, plain = hall.write(writer, is_objection=True, text="The name is misspelt")
+    _, message = hall.write(writer, key="k", is_objection=True, is_restricted=True, text="secret number")
+    ids = [plain["id"], message["id"]]
+    hall.act(hall.officer, message, "answer", "secret answer")
+    hall.act(writer, message, "ask", "secret question")
+    hall.act(hall.officer, message, "refer", competent="secret office")
+
+    for query, *arguments in (
+        (queries.list_own_messages, None, None),
+        (queries.list_written, None, None),
+        (queries.list_answers, ids),
+        (source_texts.read, MESSAGES, ids),
+    ):
+        assert "secret" in str(hall.call(writer, query, *arguments))
+        assert "secret" not in str(hall.call(other_session, query, *arguments))
+    listed = hall.call(other_session, queries.list_written, None, None)["items"]
+    assert {each["id"]: each["is_withheld"] for each in listed} == {plain["id"]: False, message["id"]: True}
+    assert "misspelt" in str(hall.see(other_session, plain))
+    assert "secret" not in hall.events(message)[1]
+
+    for attempt in (
+        lambda: hall.see(other_session, message),
+        lambda: hall.act(other_session, message, "ask", "What was it?"),
+        lambda: hall.write(other_session, key="k", text="secret number"),
+        lambda: hall.call(other_session, get_picture, message["id"], str(uuid.uuid4())),
+    ):
+        with pytest.raises(refusal):
+            attempt()
 
 
 def test_merged_messages_go_with_the_one_that_is_answered(hall):

@@ -32,6 +32,7 @@ MESSAGE: dict[str, Any] = {
     "changed_at": "2026-11-01T02:03:04Z",
     "closed_at": None,
     "beginning": "<b>Where?</b>",
+    "is_withheld": False,
 }
 THREAD = MESSAGE | {
     "actions": ["ask", "withdraw"],

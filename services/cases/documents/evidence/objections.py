@@ -12,6 +12,7 @@ from typing import Any, Final
 from chassis.db import feature_gates
 from chassis.domain.responses.objections import MAX_NOTE, ROWS, Disputable, DisputedField, OwnObjection
 from chassis.util.timestamps import time_view
+from onehall.contracts.actors import is_company
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from onehall.contracts.records.documents import NUMBER
 from services.cases.catalogue.evidence_kinds import ID_NUMBER
@@ -43,6 +44,7 @@ def describe(tx: Transaction, evidence: Evidence, content: Content) -> Disputabl
         name=views.document_kind_name(evidence.paper, tx.catalogue),
         number=_find_number(evidence, content, view),
         fields=_list_fields(view),
+        is_restricted=content.is_for_one_case and not is_company(evidence.applicant),
     )
 
 

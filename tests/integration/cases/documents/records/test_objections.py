@@ -135,6 +135,7 @@ def test_the_source_gets_one_private_message_without_the_case_or_values(person):
     assert first == second
     message, recipient, case, _ = first
     assert (recipient["department"], case, message["is_objection"]) == ("agriculture", None, True)
+    assert message["is_restricted"]
     assert "is_front_office" not in recipient
     assert saved["message"] == SENT | {"text": message["text"]}
     assert all(part in message["text"] for part in ("陈大山", "余额", NOTE))

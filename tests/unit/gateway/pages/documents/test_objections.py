@@ -26,6 +26,7 @@ def make_answers(source_kind: str = "department") -> dict[str, Any]:
         "labels": {"married_on": {"title": DATE["title"], "values": {}}},
     }
     disputable = {"evidence": evidence, "name": {"zh-Hans": "结婚证"}, "number": "J-417", "fields": [DATE]}
+    disputable["is_restricted"] = False
     return {
         "cases.get_disputable": disputable,
         "cases.object_to_evidence": disputable | {"evidence": evidence | {"objection": OBJECTION}},
