@@ -31,7 +31,7 @@ def group_searches(transaction: TransactionFactory, today: date, mask: Callable[
             # another replica may have done the same in the meantime: then no row is left here
             for row in store.take_ungrouped(tx.session, month):
                 groups[row.department, names.get(row.words, row.words)] += row.count
-            store.add(tx.session, month, groups, is_masked=True)
+            store.add_masked(tx.session, month, store.Stage.GROUPED, groups)
 
 
 def _names_of(counts: Mapping[str, int], mask: Callable[[Sequence[str]], list[Masked]]) -> dict[str, str]:

@@ -36,7 +36,7 @@ def mask_searches(
                 if shown and _A_WORD.search(shown):
                     months[row.since.replace(day=1)][row.department, shown] += row.count
             for month, searches in sorted(months.items()):
-                store.add(tx.session, store.ungrouped(month), searches, is_masked=True)
+                store.add_masked(tx.session, month, store.Stage.UNGROUPED, searches)
     group_searches(transaction, today, mask)
     with transaction() as tx:
         store.delete_rare(tx.session, today)

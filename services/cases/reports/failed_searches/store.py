@@ -1,10 +1,11 @@
-"""The table of failed searches. A search is saved with its day; after it is masked at night, only with its month: under
-the second day until the month is over and grouped, and then under the first."""
+"""The table of failed searches. A search is saved with its day, and after it is masked at night, only with its month
+and its `Stage`."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
+from enum import Enum
 from typing import Any, Final
 
 from sqlalchemy import text
@@ -19,6 +20,18 @@ MIN_COUNT_SHOWN: Final = 10
 MAX_SHOWN: Final = 20
 _RETENTION_MONTHS: Final = 14
 BATCH_SIZE: Final = 5_000
+
+
+class Stage(Enum):
+    """How far the masked searches of a month are. The column `since` stores the value as its day of the month."""
+
+    GROUPED = 1
+    UNGROUPED = 2
+    """They wait for the end of their month."""
+
+    def encode(self, month: date) -> date:
+        return month.replace(day=self.value)
+
 
 _ADD: Final = text(
     """
@@ -38,7 +51,7 @@ _TAKE = text(
 _READ_UNGROUPED = text(
     """
     SELECT since, words, sum(count) AS count FROM searches_in_vain
-    WHERE is_masked AND since < :month AND extract(day FROM since) > 1 GROUP BY since, words
+    WHERE is_masked AND since < :month AND extract(day FROM since) = :stage GROUP BY since, words
     """
 )
 _TAKE_UNGROUPED = text(
@@ -69,7 +82,15 @@ _LIST = text(
 )
 
 
-def add(session: Session, since: date, searches: Mapping[Search, int], *, is_masked: bool = False) -> None:
+def add(session: Session, day: date, searches: Mapping[Search, int]) -> None:
+    _add(session, day, searches, is_masked=False)
+
+
+def add_masked(session: Session, month: date, stage: Stage, searches: Mapping[Search, int]) -> None:
+    _add(session, stage.encode(month), searches, is_masked=True)
+
+
+def _add(session: Session, since: date, searches: Mapping[Search, int], *, is_masked: bool) -> None:
     # always in the same order, so that two replicas cannot deadlock
     rows = sorted(searches.items())
     values = {
@@ -90,22 +111,18 @@ def take_unmasked(session: Session, today: date, words: list[str]) -> list[Any]:
     return list(session.execute(_TAKE, {"today": today, "words": words}))
 
 
-def ungrouped(month: date) -> date:
-    """Return the day under which the masked searches of a month wait for its end."""
-    return month.replace(day=2)
-
-
 def read_ungrouped(session: Session, today: date) -> dict[date, dict[str, int]]:
     """Return how often what was searched, for each month that is over and not grouped yet."""
     months: dict[date, dict[str, int]] = {}
-    for since, words, count in session.execute(_READ_UNGROUPED, {"month": today.replace(day=1)}):
+    values = {"month": today.replace(day=1), "stage": Stage.UNGROUPED.value}
+    for since, words, count in session.execute(_READ_UNGROUPED, values):
         months.setdefault(since.replace(day=1), {})[words] = int(count)
     return months
 
 
 def take_ungrouped(session: Session, month: date) -> list[Any]:
     """Delete the searches of a month that are not grouped yet, and return them."""
-    return list(session.execute(_TAKE_UNGROUPED, {"since": ungrouped(month)}))
+    return list(session.execute(_TAKE_UNGROUPED, {"since": Stage.UNGROUPED.encode(month)}))
 
 
 def delete_rare(session: Session, today: date) -> None:
@@ -116,10 +133,10 @@ def delete_rare(session: Session, today: date) -> None:
 
 def list_most_frequent(session: Session, month: date, departments: list[str] | None) -> list[Any]:
     values = {
-        "month": month,
-        "ungrouped": ungrouped(month),
-        "month_before": after(month, -1),
-        "year_before": after(month, -12),
+        "month": Stage.GROUPED.encode(month),
+        "ungrouped": Stage.UNGROUPED.encode(month),
+        "month_before": Stage.GROUPED.encode(after(month, -1)),
+        "year_before": Stage.GROUPED.encode(after(month, -12)),
     }
     return list(
         session.execute(_LIST, values | {"departments": departments, "least": MIN_COUNT_SHOWN, "most": MAX_SHOWN})

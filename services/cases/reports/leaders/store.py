@@ -30,7 +30,8 @@ class EventSum(Sum):
 @dataclass(slots=True)
 class DecisionSum(Sum):
     days: int
-    kept: int
+    exceeded: int
+    """A value of `Exceeded`."""
 
 
 @dataclass(slots=True)

@@ -10,7 +10,7 @@ from chassis.domain.responses.case_report import CaseFigures, Comparison
 from onehall.contracts.events import CaseSubmitted
 from services.cases.reports.document_figures.store import Outcome
 from services.cases.reports.leaders.store import DecisionSum, DocumentSum, EventSum
-from services.cases.reports.statistics.calculations import count_on_time, counts_of, round_share, times_of
+from services.cases.reports.statistics.calculations import Exceeded, count_within, counts_of, round_share, times_of
 from services.cases.reports.statistics.store import OpenCount
 
 _ONLINE: Final = ("web", "app")
@@ -46,7 +46,7 @@ class Tally:
             filed_online=online,
             online_share=round_share(online, counts["filed"]) if counts["filed"] else None,
             decided=times["decided"],
-            on_time=count_on_time(decisions),
+            on_time=count_within(Exceeded.PROMISED, decisions),
             on_time_share=times["within_promised"],
             median_days=times["median_days"],
             late=counts["late_cases"],

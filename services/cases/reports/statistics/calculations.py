@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
+from enum import IntFlag
 from typing import Any, Final
 
 NAMES: Final[Mapping[str, str]] = {
@@ -18,6 +19,14 @@ NAMES: Final[Mapping[str, str]] = {
     "late": "late_cases",
     "case.reopened": "reopened",
 }
+
+
+class Exceeded(IntFlag):
+    """The time limits that a decision has exceeded. The column `decision_counts.kept` stores their sum."""
+
+    NONE = 0
+    PROMISED = 1
+    STATUTORY = 2
 
 
 def counts_of(rows: Iterable[Any]) -> dict[str, int]:
@@ -41,8 +50,8 @@ def times_of(decisions: Collection[Any]) -> dict[str, Any]:
         days[row.days] += row.count
     return {
         "decided": total,
-        "within_promised": round_share(count_on_time(decisions), total),
-        "within_statutory": round_share(sum(row.count for row in decisions if row.kept < 2), total),
+        "within_promised": round_share(count_within(Exceeded.PROMISED, decisions), total),
+        "within_statutory": round_share(count_within(Exceeded.STATUTORY, decisions), total),
         "median_days": percentile(days, 50),
         "p90_days": percentile(days, 90),
     }
@@ -54,9 +63,9 @@ def round_share(part: int, total: int) -> float:
     return min(max(share, 0.0001), 0.9999) if 0 < part < total else share
 
 
-def count_on_time(decisions: Iterable[Any]) -> int:
-    """Return how many decisions were made within the promised time limit."""
-    return sum(row.count for row in decisions if row.kept % 2 == 0)
+def count_within(limit: Exceeded, decisions: Iterable[Any]) -> int:
+    """Return how many decisions have not exceeded this time limit."""
+    return sum(row.count for row in decisions if limit not in Exceeded(row.exceeded))
 
 
 def percentile(counts: Mapping[int, int], share: int) -> int:

@@ -29,6 +29,7 @@ from chassis.db.database import Session
 from chassis.messaging.event_history import LAST_POSITION
 from onehall.contracts.successors import HandoverHistory, Successors
 from services.cases.catalogue import handovers
+from services.cases.reports.statistics.calculations import Exceeded
 from services.cases.rules.workflow.deadlines import DUE_SOON, OVERDUE
 from services.cases.rules.workflow.states import OPEN
 
@@ -37,13 +38,6 @@ OPEN_COUNT_TTL: Final = timedelta(seconds=10)
 """How long a count of open cases is used before they are counted again.
 
 Counting a million open cases takes some hundredths of a second.
-"""
-
-KEPT, BEYOND_PROMISED, BEYOND_STATUTORY = 0, 1, 2
-"""The values of `kept`, which says whether a decision met its deadlines.
-
-`KEPT` means that it met both, `BEYOND_PROMISED` and `BEYOND_STATUTORY` that it exceeded this one. 3 means that it
-exceeded both.
 """
 
 DECISIONS: Final = ("case.approved", "case.refused")
@@ -119,8 +113,8 @@ _HAPPENED = text(
     WHERE NOT (is_carried AND cause <= carried_position)
     """  # noqa: S608
 )
-# The days of a decision are counted from the filing, or from the last reopening before it. `kept` says which deadlines
-# passed in between.
+# The days of a decision are counted from the filing, or from the last reopening before it. `kept` has the time limits
+# that were `Exceeded` in between.
 _COUNT = text(
     f"""
     WITH counted AS (
@@ -130,7 +124,8 @@ _COUNT = text(
         CROSS JOIN LATERAL (SELECT channel FROM cases WHERE number = happened.subject LIMIT 1) AS c
         LEFT JOIN LATERAL (
             SELECT (happened.created_at AT TIME ZONE :zone)::date - (h.at AT TIME ZONE :zone)::date AS days, (
-                SELECT coalesce(sum(DISTINCT CASE details ->> 'limit' WHEN 'statutory' THEN 2 ELSE 1 END), 0)
+                SELECT coalesce(sum(DISTINCT CASE details ->> 'limit'
+                    WHEN 'statutory' THEN {Exceeded.STATUTORY.value} ELSE {Exceeded.PROMISED.value} END), 0)
                 FROM case_history late WHERE late.number = h.number AND late.event = 'case.overdue'
                 AND late.sequence > h.sequence AND late.sequence < happened.sequence
                 AND {_WAS_LATE.format(number="late.number", sequence="late.sequence")}
@@ -248,8 +243,8 @@ _EVENTS: Final = """
     GROUP BY GROUPING SETS ((event, month), (event, region), (event, channel), (event, item, department))
 """
 _DECISIONS: Final = """
-    SELECT item, department, days, kept, CASE WHEN month + interval '1 month' >= :until THEN month END AS month,
-        sum(count) AS count
+    SELECT item, department, days, kept AS exceeded,
+        CASE WHEN month + interval '1 month' >= :until THEN month END AS month, sum(count) AS count
     FROM decision_counts WHERE month BETWEEN :since AND :until{of} GROUP BY 1, 2, 3, 4, 5
 """
 _OPEN: Final = """
@@ -276,8 +271,8 @@ def load_events(session: Session, values: Mapping[str, Any]) -> list[Row[Any]]:
 
 
 def load_decisions(session: Session, values: Mapping[str, Any]) -> list[Row[Any]]:
-    """Load the number of decisions for each duration in `days` and each value of `kept`. Only the last two months
-    are kept apart; `month` is None for all others.
+    """Load the number of decisions for each duration in `days` and each value of `exceeded`. Only the last two
+    months are kept apart; `month` is None for all others.
 
     `values` limit the period, the department, the item and the area, as for `load_events`.
     """

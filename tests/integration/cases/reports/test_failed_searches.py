@@ -103,14 +103,14 @@ def test_searches_are_not_lost_if_they_cannot_be_grouped(searches):
 
 def test_the_month_and_the_year_before_are_compared(searches):
     for month, count in ((date(2024, 5, 1), 10), (date(2024, 4, 1), 7), (date(2023, 5, 1), 5), (date(2023, 3, 1), 9)):
-        store.add(searches.session, month, {("", "停车位"): count}, is_masked=True)
+        store.add_masked(searches.session, month, store.Stage.GROUPED, {("", "停车位"): count})
     mask_searches(searches.transaction, TODAY)
     tx = transaction(searches.session, supervisor("transport"), now=FIRST_OF_JUNE, front_office="transport")
     assert queries.get_findings(tx)["searches"] == [
         {"words": "停车位", "count": 10, "month_before": 7, "year_before": 5}
     ]
     assert queries.get_findings(tx, "2024-04")["searches"] == []
-    store.add(searches.session, date(2024, 5, 1), {("", "落户政策"): 10}, is_masked=True)
+    store.add_masked(searches.session, date(2024, 5, 1), store.Stage.GROUPED, {("", "落户政策"): 10})
     (_, settling) = queries.get_findings(tx)["searches"]
     assert (settling["month_before"], settling["year_before"]) == (None, None)
     # nobody compares with a month that is older
