@@ -22,13 +22,16 @@ from onehall.contracts.correction_reasons import UNREADABLE
 
 MONTHS: Final = 13
 """A year, and before it the month with which its last one is compared."""
-ORDINARY: Final = 4
+ORDINARY: Final = (4, 6, 15, 17, 14, 15, 12, 10, 11, 9, 5, 8, 4)
+"""How many cases go well in each month, the last one first. The last two months also have `OF_OTHER_ITEMS`."""
+ORDINARY_ITEMS: Final = (PERMIT, CARD, SOLE_TRADER, MEALS)
+"""They need no specimens, which take time to draw."""
 SLOW: Final = {0: 14, 1: 4, 12: 2}
-LATE: Final = {0: 15, 1: 1}
+LATE: Final = {0: 15, 1: 1, 5: 1, 8: 1, 9: 1}
 UNREADABLE_PHOTOS: Final = {0: 13, 1: 3, 12: 1}
 """How many cases go wrong. The keys say how many months before the last one they are filed."""
-OF_OTHER_ITEMS: Final = {0: 13, 1: 5}
-"""The leaders' report hides fewer than five ratings, and shows a share of equal ones only from 13 on."""
+OF_OTHER_ITEMS: Final = {0: 5, 1: 2}
+"""The public statistics hide fewer than five ratings."""
 SLOW_DAYS: Final = 9
 LATE_WORKING_DAYS: Final = 5
 
@@ -56,8 +59,13 @@ class Year:
 
     def _month(self, ago: int) -> Iterator[Story]:
         month = event_history.after(self._today.replace(day=1), -1 - ago)
-        for n in range(ORDINARY):
-            yield self._approved((PERMIT, CARD)[n % 2], add_days(WEEKDAYS, month, n), 1)
+        for n in range(ORDINARY[ago]):
+            item = ORDINARY_ITEMS[n % len(ORDINARY_ITEMS)]
+            if not self._work.can_file(item):
+                continue
+            day = add_days(WEEKDAYS, month, n % 10)
+            # A rating takes time, and the earlier months have those of `sample_help_desks`.
+            yield self._approved(item, day, 1) if ago in OF_OTHER_ITEMS else self._delivered(item, day, 1)
         for n in range(SLOW.get(ago, 0)):
             yield self._approved(PERMIT, add_days(WEEKDAYS, month, n % 10), SLOW_DAYS)
         for n in range(UNREADABLE_PHOTOS.get(ago, 0)):
@@ -98,22 +106,25 @@ class Year:
         return self._work.file(item, channel)
 
     def _approved(self, item: str, day: date, days: int, score: int | None = None) -> Story:
-        """Somebody applies, and shows the originals at a counter. They fetch the result, and rate the service."""
+        """Somebody gets their result, and rates the service."""
+        case = yield from self._delivered(item, day, days)
+        yield _at(_find_day_of_fetching(day, days), 16)
+        # Small groups of ratings wait until their month is complete. With one channel, the groups are large enough.
+        self._work.rate(case, score or next(self._scores), "kiosk")
+
+    def _delivered(self, item: str, day: date, days: int) -> Generator[datetime, None, SampleCase]:
+        """Somebody applies, shows the originals at a counter, and fetches the result, which takes `days` to decide."""
         yield _at(day, 9)
         case = self._file(item)
         yield _at(day, 14)
         self._work.act(self._clerk, case, "accept", seen=case.documents)
-        decided_on = day + timedelta(days=days)
-        yield _at(decided_on, 16)
+        yield _at(day + timedelta(days=days), 16)
         if days > 1:
             self._work.run_clock(case)
         self._work.act(case.officer, case, "approve")
-        fetched_on = add_days(WEEKDAYS, decided_on, 2)
-        yield _at(fetched_on, 15)
+        yield _at(_find_day_of_fetching(day, days), 15)
         self._work.act(self._clerk, case, "deliver", way="counter")
-        yield _at(fetched_on, 16)
-        # Small groups of ratings wait until their month is complete. With one channel, the groups are large enough.
-        self._work.rate(case, score or next(self._scores), "kiosk")
+        return case
 
     def _withdrawn(self, day: date) -> Story:
         """Somebody sends a photo that nobody can recognise. They are asked for another one, and withdraw."""
@@ -176,6 +187,10 @@ class Year:
             self._clerk, case, "accept_provisionally", texts.BRING_PHOTO, seen=case.documents, missing=missing
         )
         return case
+
+
+def _find_day_of_fetching(filed_on: date, days: int) -> date:
+    return add_days(WEEKDAYS, filed_on + timedelta(days=days), 2)
 
 
 def _at(day: date, hour: int) -> datetime:

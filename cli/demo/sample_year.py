@@ -33,7 +33,14 @@ from cli.common.i18n import current_language
 from cli.common.identity_context import call_directly, explaining_key_errors, identity_call, vault
 from cli.common.key_claims import open_file_store
 from cli.common.settings_and_databases import database_of, operator_settings
-from cli.demo import department_programs, sample_messages, sample_ratings, sample_venues, text_messages
+from cli.demo import (
+    department_programs,
+    sample_help_desks,
+    sample_messages,
+    sample_ratings,
+    sample_venues,
+    text_messages,
+)
 from cli.demo.retries import retry, wait_for
 from cli.demo.sample_applications import Person
 from cli.demo.sample_cases import Casework, Staff
@@ -124,7 +131,7 @@ def _invent(people: list[Person]) -> None:
     last = retry("invent the sample cases", lambda: _invent_cases(people, staff))
     ratings = retry("plan the sample ratings", lambda: _plan_ratings(people))
     wait_for("rate the sample cases", lambda: _are_invited(ratings))
-    retry("rate the sample cases", lambda: _give_ratings(ratings, staff))
+    retry("rate the sample cases", lambda: _give_ratings(ratings, staff, last))
     retry("write the sample messages", lambda: _invent_messages(people, staff, last))
     wait_for("count the sample cases", _count_cases)
     base = operator_settings().base_url
@@ -221,7 +228,7 @@ def _are_invited(ratings: list[sample_ratings.Rating]) -> bool:
         return sample_ratings.are_invited(session, ratings)
 
 
-def _give_ratings(ratings: list[sample_ratings.Rating], staff: Staff) -> None:
+def _give_ratings(ratings: list[sample_ratings.Rating], staff: Staff, last: date) -> None:
     # a transaction for each, because a visitor's rating needs the same counters
     for rating, praise in zip(ratings, cycle(sample_ratings.PRAISE)):
         with _in_rating() as tx:
@@ -230,6 +237,7 @@ def _give_ratings(ratings: list[sample_ratings.Rating], staff: Staff) -> None:
     with _in_rating() as tx:
         _lock(tx.session)
         sample_venues.add(tx, staff.officers)
+        sample_help_desks.add(tx, staff.officers, last)
     with _in_rating() as tx:
         make_snapshot(tx)
 

@@ -79,6 +79,7 @@ def test_the_report_has_something_to_show(base: str) -> None:
     assert "Guang'an, Sichuan: report" in page
     assert int(figures["Documents spared"]) > 0
     assert figures["Bad ratings put right"].endswith("%")
+    assert page.count("<line ") == 5 * 11
     assert page.count("Keep the promised time") == 1
     assert "of which overdue: 0" in page
 

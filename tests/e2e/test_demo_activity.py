@@ -55,7 +55,7 @@ def test_an_interrupted_fill_is_completed_and_leaves_nothing_in_the_way(platform
         activity.wait()
         assert count(platform, "cases", "cases") == cases
         assert count(platform, "cases", "cases WHERE call_task = 'open'") == 0
-        assert count(platform, "rating", "matters WHERE kind = 'rectification' AND status = 'closed'") == 17
+        assert count(platform, "rating", "matters WHERE kind = 'rectification' AND status = 'closed'") == 20
         number = file_case(base, closed=False)
         wait_until("the subscriber has the event", lambda: number in platform.state.received_events.read_text())
 

@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import text
 
-from cli.demo import sample_messages
+from cli.demo import sample_help_desks, sample_messages
 from cli.demo.sample_applications import PHOTO, Person
 from cli.demo.sample_cases import DEPARTMENT, Casework, Staff
 from cli.demo.sample_stories import Year
@@ -23,6 +23,8 @@ from services.cases.reports.findings import aggregation
 from services.cases.reports.findings.queries import get_findings
 from services.cases.rules.workflow.states import STATUSES
 from services.identity.demo import DEPARTMENTS
+from services.rating.statistics.report import get_rating_report
+from services.rating.statistics.snapshots import make_snapshot
 from services.rating.topics import store as topic_store
 from services.rating.topics.grouping import group
 from services.rating.topics.queries import get_said
@@ -102,6 +104,28 @@ def test_there_is_a_case_in_every_status_and_from_every_channel(session):
     assert {case.status for case in cases} == set(STATUSES)
     assert {case.channel for case in cases} == {"web", "app", "kiosk", "hall"}
     assert max(case.updated_at for case in cases).date() < LATER.date()
+
+
+def test_each_month_has_enough_cases_for_a_trend(session):
+    filed = text(
+        "SELECT count(*) FROM cases WHERE applicant = ANY (:people) GROUP BY date_trunc('month', submitted_at)"
+    )
+    counts = session.execute(filed, {"people": [person.account for person in PEOPLE]}).scalars().all()
+    assert len(counts) == 14
+    assert min(counts) >= 4
+    assert len(set(counts)) >= 8
+
+
+def test_each_month_has_an_exact_share_of_good_ratings_also_after_a_second_run(rating_session):
+    tx = rating_transaction(rating_session, now=LATER)
+    # no other test rates in these years
+    last = date(2019, 12, 1)
+    for _ in range(2):
+        sample_help_desks.add(tx, STAFF.officers, last)
+    make_snapshot(tx)
+    history = get_rating_report(tx, "2019-12", "511600")["history"]
+    assert history["2019-12"]["rated"] == 185
+    assert [month for month, total in history.items() if not total["good_rate"] or "good_rate" in total["bounds"]] == []
 
 
 def test_an_interrupted_year_resumes_where_it_ended(session, rating_session):
