@@ -260,6 +260,9 @@ class Catalogue:
         """Return a month such as `2026-11`, localised."""
         return format_skeleton("yMMMM", date.fromisoformat(f"{iso}-01"), locale=self._locale)
 
+    def short_month(self, iso: str) -> str:
+        return format_skeleton("yMMM", date.fromisoformat(f"{iso}-01"), locale=self._locale)
+
 
 CATALOGUES = {language: Catalogue(language) for language in LANGUAGES}
 

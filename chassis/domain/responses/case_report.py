@@ -7,9 +7,11 @@ then, and what is open for the one that has the work today.
 
 from __future__ import annotations
 
-from typing import Literal, NotRequired, TypedDict
+from typing import Final, Literal, NotRequired, TypedDict
 
 from chassis.domain.responses.records import RecordComparison
+
+HISTORY_MONTHS: Final = 12
 
 
 class CaseFigures(TypedDict):
@@ -104,6 +106,8 @@ class CaseReport(TypedDict):
     is_counting: bool
     """Earlier events are still being counted, as after an upgrade. Counts may be too low, or a predecessor's."""
     total: Comparison
+    history: dict[str, CaseFigures]
+    """The totals of the `HISTORY_MONTHS` months up to `month`, each as in its own report."""
     departments: list[DepartmentRow]
     """Those with any figure in either month, most filings first."""
     regions: list[RegionRow]

@@ -56,5 +56,7 @@ class RatingReport(TypedDict):
     """Smaller counts are hidden, and all others are rounded to a multiple of it."""
     current: MonthRatings
     previous: MonthRatings
+    history: dict[str, RatingFigures]
+    """The totals of the months of `CaseReport.history`, each as in its own report."""
     bad_places: NotRequired[list[BadPlaceRatings]]
     """Not public, so only a leader of the region gets it."""

@@ -8,11 +8,11 @@ from typing import Final
 from zoneinfo import ZoneInfo
 
 from chassis.domain.rating_publication import find_completion
-from chassis.domain.responses.records import RecordComparison
 from chassis.domain.working_days import day_of
 from gateway.pages.report.attention import Concern, choose_concerns
-from gateway.pages.report.figures import ALL, DECIDED, FILED, GOOD_RATE, LATE, ON_TIME, RATED, SHOWN, Figure
+from gateway.pages.report.figures import ALL, DECIDED, FILED, GOOD_RATE, KEY, LATE, ON_TIME, RATED, SHOWN, Figure
 from gateway.pages.report.queries import Report, Row
+from gateway.pages.report.trends import Trend, draw_trend, read_history
 
 MAX_BARS: Final = 8
 
@@ -26,6 +26,20 @@ class Cell:
     before: str
     direction: str
     verdict: str
+
+
+@dataclass(frozen=True, slots=True)
+class Tile:
+    name: str
+    cell: Cell
+
+
+@dataclass(frozen=True, slots=True)
+class KeyFigure(Tile):
+    """`values` has one text for each of the report's `months`."""
+
+    values: list[str]
+    trend: Trend
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,12 +88,18 @@ class Definition:
 
 @dataclass(frozen=True, slots=True)
 class Content:
-    """`columns` name the cells of `total` and of every row."""
+    """`columns` name the cells of `total` and of every row. `first_month` and `last_month` label the trends."""
 
     title: str
     period: str
     summary: list[str]
+    records: str
     warnings: list[str]
+    key_figures: list[KeyFigure]
+    other_figures: list[Tile]
+    months: list[str]
+    first_month: str
+    last_month: str
     concerns: list[Concern]
     concerns_note: str
     columns: list[str]
@@ -93,7 +113,8 @@ class Content:
 
 def write_content(report: Report, zone: ZoneInfo) -> Content:
     translate = report.translate
-    month = translate.month(report.month)
+    months = list(report.history)
+    total = report.total
     groups = {"department": report.list_departments(), "region": report.list_regions()}
     # a region's own services alone would repeat the total
     if len(groups["region"]) == 1 and not groups["region"][0].region:
@@ -102,13 +123,21 @@ def write_content(report: Report, zone: ZoneInfo) -> Content:
     concerns = choose_concerns(report)
     return Content(
         title=name_report(report),
-        period=translate("figures.so-far", month=month) if report.is_partial else month,
+        period=report.name_month(report.month),
         summary=_summarise(report),
+        records=_summarise_records(report),
         warnings=_list_warnings(report),
+        key_figures=[_write_key_figure(total, figure, report) for figure in KEY],
+        other_figures=[
+            Tile(translate(figure.label), _compare(total, figure, report)) for figure in SHOWN if figure not in KEY
+        ],
+        months=[report.name_month(month) for month in months],
+        first_month=translate.short_month(months[0]),
+        last_month=translate.short_month(months[-1]),
         concerns=concerns,
         concerns_note=_write_concerns_note(report, concerns),
         columns=[translate(figure.label) for figure in SHOWN],
-        total=_write_row(report.total, report),
+        total=_write_row(total, report),
         ratings_note=_write_ratings_note(report),
         charts=[chart for chart in charts if chart.bars or chart.unranked_note],
         tables=[
@@ -130,18 +159,19 @@ def name_report(report: Report) -> str:
 
 
 def _summarise(report: Report) -> list[str]:
-    """Return a line about the month, one about today, and one about records."""
+    """Return a line about the month, and one about today."""
     total = report.total
     counts = {figure.name: total.current.format(figure) for figure in (FILED, DECIDED, LATE)}
     lines = [report.translate("report.summary", decided_late=f"{total.current.decided_late:,}", **counts)]
     if report.is_recent and total.open:
         lines.append(report.translate("report.summary-open", open=f"{total.open:,}", overdue=f"{total.open_overdue:,}"))
-    if records := report.cases.get("records"):
-        lines.append(_summarise_records(records, report))
     return lines
 
 
-def _summarise_records(records: RecordComparison, report: Report) -> str:
+def _summarise_records(report: Report) -> str:
+    records = report.cases.get("records")
+    if not records:
+        return ""
     current = records["current"]
     previous = records["previous"]
     return report.translate(
@@ -185,6 +215,15 @@ def _write_ratings_note(report: Report) -> str:
 
 def _format_completion(report: Report) -> str:
     return report.translate.day(day_of(find_completion(report.month)).isoformat())
+
+
+def _write_key_figure(total: Row, figure: Figure, report: Report) -> KeyFigure:
+    return KeyFigure(
+        name=report.translate(figure.label),
+        cell=_compare(total, figure, report),
+        values=[value.format(figure) for value in read_history(report, figure).values()],
+        trend=draw_trend(report, figure),
+    )
 
 
 def _write_row(row: Row, report: Report) -> TableRow:
@@ -240,6 +279,7 @@ def _list_definitions(report: Report) -> list[Definition]:
         ("report.overdue", "figure-definition.overdue"),
         ("report.late-decisions", "figure-definition.late-decisions"),
         ("report.attention", "figure-definition.attention"),
+        ("report.history", "figure-definition.history"),
         ("figures.department", "figure-definition.department"),
         ("figures.region", "figure-definition.region"),
     ]

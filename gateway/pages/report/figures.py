@@ -30,6 +30,8 @@ class Figure:
 FILED: Final = Figure("filed", "figure-definition.filed")
 DECIDED: Final = Figure("decided", "figure-definition.decided")
 ON_TIME: Final = Figure("on_time_share", "figure-definition.within-promised", "share", 1)
+ONLINE: Final = Figure("online_share", "figure-definition.online_share", "share", 1)
+SPARED: Final = Figure("documents_spared", "document-figures.about")
 RATED: Final = Figure("rated", "figure-definition.rated")
 GOOD_RATE: Final = Figure("good_rate", "figure-definition.good_rate", "share", 1)
 # The month before has had a month longer to put things right, so a lower share is no worsening.
@@ -43,13 +45,15 @@ SHOWN: Final = (
     ON_TIME,
     Figure("median_days", "figure-definition.median", "days", -1),
     Figure("corrections", "figure-definition.corrections"),
-    Figure("online_share", "figure-definition.online_share", "share", 1),
-    Figure("documents_spared", "document-figures.about"),
+    ONLINE,
+    SPARED,
     RATED,
     GOOD_RATE,
     SETTLED,
 )
-"""The key figures, and the columns of the tables."""
+"""The columns of the tables."""
+KEY: Final = (FILED, ON_TIME, ONLINE, SPARED, GOOD_RATE)
+"""The figures that come first, each with its trend."""
 ALL: Final = (*SHOWN, LATE, BAD)
 
 
@@ -91,6 +95,10 @@ class MonthFigures:
     @property
     def decided_late(self) -> int:
         return self.cases["decided"] - self.cases["on_time"]
+
+    @property
+    def has_cases(self) -> bool:
+        return bool(self.cases["filed"] or self.cases["decided"])
 
     def format(self, figure: Figure) -> str:
         return self.read(figure).format(figure)

@@ -79,6 +79,23 @@ class Report:
     def total(self) -> Row:
         return self._join(self.translate("figures.total"), self.cases["total"], lambda month: month["total"])
 
+    @property
+    def history(self) -> dict[str, MonthFigures]:
+        """The totals of the twelve months up to the report's, the oldest first."""
+        months = {}
+        for month, counts in sorted(self.cases["history"].items()):
+            ratings = self.ratings["history"][month] if self.ratings else None
+            months[month] = MonthFigures(counts, ratings, self._smallest_count, self._label_pending(month))
+        return months
+
+    @property
+    def _smallest_count(self) -> int:
+        return self.ratings["smallest_count"] if self.ratings else 0
+
+    def name_month(self, month: str) -> str:
+        name = self.translate.month(month)
+        return self.translate("figures.so-far", month=name) if month == self.this_month else name
+
     def awaits_ratings(self, month: str) -> bool:
         return self.ratings is not None and datetime.fromisoformat(self.cases["as_of"]) < find_completion(month)
 
@@ -143,7 +160,7 @@ class Report:
         self, name: str, counts: Comparison, find: Callable[[MonthRatings], RatingFigures | None], region: str = ""
     ) -> Row:
         current, previous = [find(month) for month in self._months] or (None, None)
-        smallest = self.ratings["smallest_count"] if self.ratings else 0
+        smallest = self._smallest_count
         return Row(
             name,
             MonthFigures(counts["current"], current, smallest, self._label_pending(self.month)),

@@ -7,8 +7,9 @@ from zoneinfo import ZoneInfo
 
 from chassis.formats.xlsx.workbooks import Cell, Share, Sheet, workbook
 from gateway.pages.report.content import write_content
-from gateway.pages.report.figures import ALL, Figure, Value
+from gateway.pages.report.figures import ALL, KEY, Figure, Value
 from gateway.pages.report.queries import Report, Row
+from gateway.pages.report.trends import read_history
 
 
 async def to_xlsx(report: Report, zone: ZoneInfo) -> bytes:
@@ -28,13 +29,14 @@ async def to_xlsx(report: Report, zone: ZoneInfo) -> bytes:
     if report.awaits_ratings(report.month):
         concerns.append((content.concerns_note, None, None, None, None))
     notes = [
-        *((content.period, text) for text in (*content.summary, content.as_of)),
+        *((content.period, text) for text in (*content.summary, content.records, content.as_of) if text),
         *((definition.name, definition.text) for definition in content.definitions),
     ]
     return await workbook(
         Sheet(headings, concerns, translate("report.attention")),
         _make_sheet(report, "department", report.list_departments()),
         _make_sheet(report, "region", report.list_regions()),
+        _make_history_sheet(report),
         Sheet([content.title, translate("figures.definitions")], notes, translate("figures.definitions")),
     )
 
@@ -54,6 +56,18 @@ def _make_sheet(report: Report, kind: str, rows: Sequence[Row]) -> Sheet:
             cells += [row.open, row.open_overdue]
         lines.append(cells)
     return Sheet(headings, lines, translate(f"figures.by-{kind}"))
+
+
+def _make_history_sheet(report: Report) -> Sheet:
+    translate = report.translate
+    histories = {figure: read_history(report, figure) for figure in KEY}
+    lines = []
+    for month in report.history:
+        cells: list[Cell] = [report.name_month(month)]
+        cells += [_to_cell(histories[figure][month], figure) for figure in KEY]
+        lines.append(cells)
+    headings = [translate("figures.month"), *(translate(figure.label) for figure in KEY)]
+    return Sheet(headings, lines, translate("report.history"))
 
 
 def _to_cell(value: Value, figure: Figure) -> Cell:

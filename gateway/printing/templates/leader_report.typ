@@ -29,6 +29,37 @@
 = #said.title
 #block(width: 100%, stroke: (top: 1.5pt + brand), inset: (top: 4.5mm), for line in said.summary { par(text(size: 11pt, line)) })
 
+// the table of the months says the same, so the line is left out for those who cannot see it
+#let line-chart(figure) = pdf.artifact({
+  let trend = figure.trend
+  let at(point) = (point.x * 1%, point.y * 1%)
+  let dot(point, radius, fill) = place(dx: point.x * 1% - radius, dy: point.y * 1% - radius, circle(radius: radius, fill: fill))
+  set text(size: 6.5pt, fill: quiet)
+  grid(
+    columns: (auto, 1fr),
+    rows: (13mm, auto),
+    column-gutter: 1mm,
+    row-gutter: 2mm,
+    align(right, stack(trend.top, 1fr, trend.bottom)),
+    block(width: 100%, height: 13mm, stroke: (y: rule), {
+      for part in trend.segments { place(line(start: at(part.start), end: at(part.end), stroke: (paint: brand, thickness: 1.1pt, cap: "round"))) }
+      for point in trend.dots { dot(point, 0.5mm, brand) }
+      if trend.last != none { dot(trend.last, 0.8mm, if figure.cell.verdict == "worse" { alarm } else { brand }) }
+    }),
+    grid.cell(colspan: 2)[#said.first_month #h(1fr) #said.last_month],
+  )
+})
+#let tile(figure) = stack(
+  spacing: 3.2mm,
+  text(size: 9pt, figure.name),
+  [#text(size: 17pt, weight: "bold", figure.cell.value) #text(size: 12pt, arrow(figure.cell))],
+  small[#words.before #figure.cell.before],
+)
+#let tiles(cells) = block(breakable: false, grid(columns: (1fr,) * 5, gutter: 2mm, inset: (x: 2.2mm, y: 3.5mm), fill: pale, ..cells))
+
+== #words.key-figures #h(1fr) #text(weight: "regular", small(said.ratings_note))
+#tiles(said.key_figures.map(figure => stack(spacing: 4mm, tile(figure), line-chart(figure))))
+
 == #words.attention
 #if said.concerns_note != "" { block(below: 2mm, said.concerns_note) }
 #for (index, concern) in said.concerns.enumerate() {
@@ -51,19 +82,10 @@
   ))
 }
 
-== #words.key-figures #h(1fr) #text(weight: "regular", small(said.ratings_note))
-#block(breakable: false, grid(
-  columns: (1fr,) * 5,
-  gutter: 2mm,
-  inset: (left: 3mm, right: 1mm, y: 3.8mm),
-  fill: pale,
-  ..said.columns.zip(said.total.cells).map(((name, cell)) => stack(
-    spacing: 3.2mm,
-    text(size: 9pt, name),
-    [#text(size: 17pt, weight: "bold", cell.value) #text(size: 12pt, arrow(cell))],
-    small[#words.before #cell.before],
-  ))
-))
+#pagebreak(weak: true)
+== #words.other-figures
+#tiles(said.other_figures.map(tile))
+#if said.records != "" { par(said.records) }
 
 // the numbers beside a bar say the same, so it is left out for those who cannot see it
 #let bar(percent) = pdf.artifact(block(width: 100%, height: 2.6mm, fill: rgb("#f3b9b1"), rect(width: percent * 1%, height: 100%, fill: brand)))
@@ -80,10 +102,22 @@
 })
 
 #if said.charts != () {
-  pagebreak(weak: true)
   heading(level: 2, words.charts)
   grid(columns: (1fr, 1fr), column-gutter: 9mm, row-gutter: 8mm, ..said.charts.map(chart))
 }
+
+#block(breakable: false, {
+  heading(level: 2, words.history)
+  set text(size: 8.5pt)
+  table(
+    columns: (1.4fr, ..said.key_figures.map(_ => 1fr)),
+    align: (x, _) => if x == 0 { left } else { right },
+    inset: (x: 0.7mm, y: 1.5mm),
+    stroke: (_, y) => (bottom: if y == 0 { 0.8pt + brand } else { rule }),
+    table.header(..(words.month, ..said.key_figures.map(figure => figure.name)).map(name => text(weight: "bold", fill: brand, name))),
+    ..said.months.enumerate().map(((index, month)) => (month, ..said.key_figures.map(figure => figure.values.at(index)))).flatten()
+  )
+})
 
 #let table-row(row, weight) = (
   text(weight: weight, row.name),

@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
+from chassis.domain.responses.case_report import HISTORY_MONTHS
 from chassis.domain.responses.rating_report import MonthRatings, RatingFigures, RatingReport
 from chassis.domain.small_count_suppression import Suppression
 from onehall.contracts import region_code
@@ -31,6 +32,7 @@ def get_rating_report(tx: Transaction, month: str, region: str | None = None) ->
         "smallest_count": hiding.smallest,
         "current": _load_month(tx, first_day, region, hiding),
         "previous": _load_month(tx, before(first_day, 1), region, hiding),
+        "history": _load_history(tx, first_day, region, hiding),
     }
     own = tx.actor.leader_region if tx.actor.is_leader else None
     if own and region and region.startswith(code_prefix(own)):
@@ -47,6 +49,14 @@ def _load_month(tx: Transaction, month: date, region: str | None, hiding: Suppre
         "departments": _by_code(groups["departments"], "department", hiding),
         "regions": _by_code(sum_districts(groups[store.REGION_HALLS], region), "district", hiding),
     }
+
+
+def _load_history(tx: Transaction, last: date, region: str | None, hiding: Suppression) -> dict[str, RatingFigures]:
+    """Each month is rounded alone, and there is no sum of months. So this reveals no more than twelve reports do."""
+    months = [before(last, ago) for ago in reversed(range(HISTORY_MONTHS))]
+    totals = store.load_months(tx.session, months[0], last, region)
+    no_ratings = dict.fromkeys(store.SUMS, 0)
+    return {f"{month:%Y-%m}": _figures(totals.get(month, no_ratings), hiding) for month in months}
 
 
 def _by_code(rows: Sequence[store.Counts], column: str, hiding: Suppression) -> dict[str, RatingFigures]:

@@ -59,6 +59,10 @@ _STATISTICS = text(
     GROUP BY GROUPING SETS ({_SETS}) ORDER BY {_LISTED}
     """  # noqa: S608 - the names are our own
 )
+_MONTHS = text(
+    f"SELECT month, {_SUMS} FROM figures"  # noqa: S608 - the names are our own
+    " WHERE month BETWEEN :since AND :until AND starts_with(region, :area) GROUP BY month"
+)
 _KNOWN = text(
     "SELECT department, region FROM figures WHERE month BETWEEN :since AND :until"
     " GROUP BY GROUPING SETS ((department), (region)) ORDER BY department, region"
@@ -85,6 +89,12 @@ def load_statistics(
     for row in session.execute(_STATISTICS, {**values, "since": since, "until": until}):
         rows[_GROUP_OF[row.missing]].append(row._asdict())
     return rows
+
+
+def load_months(session: Session, since: date, until: date, region: str | None) -> dict[date, Counts]:
+    """Return the total of each month that has statistics, which is much cheaper than all lists."""
+    rows = session.execute(_MONTHS, {"since": since, "until": until, "area": code_prefix(region or "")})
+    return {row.month: row._asdict() for row in rows}
 
 
 def count_held(session: Session, department: str | None, region: str | None) -> int:

@@ -243,6 +243,17 @@ def test_the_ratings_of_the_leaders_report_equal_the_recount(played, facts):
     assert compare.differences == []
 
 
+def test_each_month_of_a_trend_is_as_in_its_own_report(played):
+    for area in (CITY, NORTH):
+        cases = read_report(played, MONTHS[-1], area)["history"]
+        ratings = played.rating(LEADER).get_rating_report(MONTHS[-1], area)["history"]
+        assert len(cases) == 12
+        assert list(cases) == list(ratings)
+        for month in cases:
+            assert cases[month] == read_report(played, month, area)["total"]["current"], month
+            assert ratings[month] == played.rating(LEADER).get_rating_report(month, area)["current"]["total"], month
+
+
 def test_exact_counts_add_up(played):
     city = read_statistics(played, region=CITY)
     for area in AREAS:

@@ -166,6 +166,7 @@ def test_the_leaders_report_has_the_public_figures_of_two_months(rating_database
     assert {code: row["rated"] for code, row in found["current"]["regions"].items()} == {"650102": 10}
     assert found["current"]["departments"] == {department: found["current"]["total"]}
     assert (found["previous"]["month"], found["previous"]["total"]["bad"]) == ("2026-05", 5)
+    assert [month["rated"] for month in found["history"].values()] == [None] * 10 + [5, 10]
     assert list(load("2026-06", "650102")["current"]["regions"]) == ["650102001"]
     assert load("2001-01", "650100")["current"]["total"]["rated"] is None
     for wrong in (("June", None), ("2026-06", "65")):

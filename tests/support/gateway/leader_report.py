@@ -55,7 +55,14 @@ def missing(count, name="健康证"):
     return finding("document", count, why="missing", document_name=named(name, "Health certificate"))
 
 
+def list_months(last="2026-11"):
+    year, month = map(int, last.split("-"))
+    numbers = range(year * 12 + month - 12, year * 12 + month)
+    return [f"{number // 12}-{number % 12 + 1:02}" for number in numbers]
+
+
 def case_report(**changes):
+    history = dict.fromkeys(list_months(changes.get("month", "2026-11")), month_of_cases())
     return {
         "month": "2026-11",
         "previous_month": "2026-10",
@@ -64,6 +71,7 @@ def case_report(**changes):
         "as_of": "2026-12-05T01:00:00Z",
         "is_counting": False,
         "total": comparison(),
+        "history": history,
         "departments": [],
         "regions": [],
         "findings": [],
@@ -82,7 +90,7 @@ def month_of_ratings(month, **changes):
 
 def rating_report(**current):
     months = {"current": month_of_ratings("2026-11", **current), "previous": month_of_ratings("2026-10")}
-    return {"smallest_count": 5} | months
+    return {"smallest_count": 5, "history": dict.fromkeys(list_months(), ratings())} | months
 
 
 def as_leader(cases=None, rated=None):

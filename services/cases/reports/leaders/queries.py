@@ -7,7 +7,7 @@ from collections.abc import Callable, Hashable, Sequence
 from datetime import date
 from typing import Any, Final, TypeVar, cast
 
-from chassis.domain.responses.case_report import CaseReport, DepartmentRow, RegionRow, ReportFinding
+from chassis.domain.responses.case_report import HISTORY_MONTHS, CaseReport, DepartmentRow, RegionRow, ReportFinding
 from chassis.domain.working_days import day_of
 from chassis.messaging.event_history import after
 from chassis.util.timestamps import time_view
@@ -35,7 +35,7 @@ _Key = TypeVar("_Key", bound=Hashable)
 
 
 def get_report(tx: Transaction, month: object = None, region: object = None) -> CaseReport:
-    """Return a month beside the one before it.
+    """Return a month beside the one before it, and the totals of the year that ends with it.
 
     `month` is one such as `2026-11`; the default is the last whole month. Leaders get their region, or a part of it
     that they name. Operators get any region, and by default all. Raise `NotPermitted` for anybody else.
@@ -44,13 +44,14 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
     current = read_month(month, "/month") or after(day_of(tx.now).replace(day=1), -1)
     previous = after(current, -1)
     area = code_prefix(where) if where else None
-    sums = store.load_sums(tx.session, previous, current, area or "")
+    months = [after(current, -ago) for ago in reversed(range(HISTORY_MONTHS))]
+    sums = store.load_sums(tx.session, months[0], previous, current, area or "")
     open_cases = statistics.load_open(
         tx.session, {"department": None, "item": None, "area": area}, tx.places.successors
     )
     regions = [row.region for rows in (*sums, open_cases) for row in rows if row.region]
     parts = subregions.divide(where, regions)
-    total = _group(sums, open_cases, lambda row: "all" if row.department else None)["all"]
+    total = Tally(*sums.select_totals(), open=open_cases)
     by_department = _group(sums, open_cases, lambda row: row.department)
     by_region = _group(sums, open_cases, lambda row: parts.get(row.region))
     names = short_names((part.code for part in by_region), tx.places.name_of)
@@ -72,6 +73,7 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
         as_of=time_view(tx.now),
         is_counting=_is_counting(tx),
         total=total.compare(current, previous),
+        history={f"{each:%Y-%m}": total.count(each) for each in months},
         departments=sorted(departments, key=lambda row: (-row["current"]["filed"], row["department"])),
         regions=[
             RegionRow(

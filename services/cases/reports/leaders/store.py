@@ -1,4 +1,4 @@
-"""Reads the monthly sums of the statistics and of documents, grouped once by department and once by region."""
+"""Reads the monthly sums of the statistics and of documents, by department, by region and in total."""
 
 from __future__ import annotations
 
@@ -13,12 +13,17 @@ from chassis.db.database import Session
 
 @dataclass(slots=True)
 class Sum:
-    """Has either a `department` or a `region`. The report reads each field often, which is slow with a `Row`."""
+    """Has a `department`, a `region`, or neither if it is a total. The report reads each field often, which is slow
+    with a `Row`."""
 
     month: date
     department: str | None
     region: str | None
     count: int
+
+    @property
+    def is_total(self) -> bool:
+        return self.department is None and self.region is None
 
 
 @dataclass(slots=True)
@@ -44,20 +49,34 @@ class Sums(NamedTuple):
     decisions: list[DecisionSum]
     documents: list[DocumentSum]
 
+    def select_totals(self) -> Sums:
+        return Sums(
+            [row for row in self.events if row.is_total],
+            [row for row in self.decisions if row.is_total],
+            [row for row in self.documents if row.is_total],
+        )
+
 
 _SUM: Final = """
     SELECT month, department, region, sum(count), {columns} FROM {table}
-    WHERE month BETWEEN :since AND :until AND starts_with(region, :area)
-    GROUP BY month, {columns}, GROUPING SETS (department, region) HAVING sum(count) <> 0
+    WHERE month BETWEEN :previous AND :month AND starts_with(region, :area)
+    GROUP BY month, {columns}, GROUPING SETS (department, region, ()) HAVING sum(count) <> 0
+    UNION ALL
+    SELECT month, NULL, NULL, sum(count), {columns} FROM {table}
+    WHERE month >= :first AND month < :previous AND starts_with(region, :area)
+    GROUP BY month, {columns} HAVING sum(count) <> 0
 """
 _EVENTS: Final = text(_SUM.format(table="event_counts", columns="event, channel"))
 _DECISIONS: Final = text(_SUM.format(table="decision_counts", columns="days, kept"))
 _DOCUMENTS: Final = text(_SUM.format(table="document_figures", columns="outcome"))
 
 
-def load_sums(session: Session, since: date, until: date, area: str) -> Sums:
-    """`area` is the beginning of region codes, and empty for all regions."""
-    values = {"since": since, "until": until, "area": area}
+def load_sums(session: Session, first: date, previous: date, month: date, area: str) -> Sums:
+    """Load the totals from the month `first` on, and departments and regions only for `previous` and `month`.
+
+    `area` is the beginning of region codes, and empty for all regions.
+    """
+    values = {"first": first, "previous": previous, "month": month, "area": area}
     return Sums(
         [EventSum(*row) for row in session.execute(_EVENTS, values)],
         [DecisionSum(*row) for row in session.execute(_DECISIONS, values)],

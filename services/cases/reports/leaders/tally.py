@@ -19,7 +19,7 @@ _OVERDUE: Final = ("overdue", "escalated")
 
 @dataclass
 class Tally:
-    """The rows of `store.Sums`, and the open cases, of one department or region."""
+    """The rows of `store.Sums`, and the open cases, of one department, one region or the total."""
 
     events: list[EventSum] = field(default_factory=list)
     decisions: list[DecisionSum] = field(default_factory=list)
@@ -28,13 +28,13 @@ class Tally:
 
     def compare(self, month: date, previous: date) -> Comparison:
         return Comparison(
-            current=self._count(month),
-            previous=self._count(previous),
+            current=self.count(month),
+            previous=self.count(previous),
             open=sum(row.cases for row in self.open),
             open_overdue=sum(row.cases for row in self.open if row.due in _OVERDUE),
         )
 
-    def _count(self, month: date) -> CaseFigures:
+    def count(self, month: date) -> CaseFigures:
         events = [row for row in self.events if row.month == month]
         decisions = [row for row in self.decisions if row.month == month]
         documents = [row for row in self.documents if row.month == month]

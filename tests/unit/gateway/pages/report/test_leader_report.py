@@ -15,6 +15,7 @@ from tests.support.gateway.leader_report import (
     comparison,
     department,
     finding,
+    list_months,
     missing,
     month_of_cases,
     named,
@@ -50,6 +51,19 @@ def read_row(page, name):
     row = re.search(rf'<th scope="row">(?:<a[^>]*>)?{name}.*?</th>(.*?)</tr>', page, re.DOTALL)[1]
     cells = re.findall(r"<td.*?>(.*?)</td>", row.replace("上月", ""), re.DOTALL)
     return [" ".join(re.sub("<.*?>", "", cell).replace("&lt;", "<").split()) for cell in cells]
+
+
+def read_tile(page, name):
+    return re.search(rf"<dt>{name}</dt>.*?(?=<dt>|</dl>)", page, re.DOTALL)[0]
+
+
+def list_points(page, name):
+    found = re.findall(r'x\d?="([\d.]+)%" c?y\d?="([\d.]+)%"', read_tile(page, name))
+    return sorted({(float(x), float(y)) for x, y in found})
+
+
+def read_scale(page, name):
+    return re.search(r'oh-line__scale"><span>(.*?)</span><span>(.*?)<', read_tile(page, name)).groups()
 
 
 def test_ratings_are_those_of_the_month_and_region_that_cases_has_chosen():
@@ -151,6 +165,61 @@ def test_a_bound_has_no_bar_and_no_rank_in_page_and_pdf():
         assert re.search("85%.*不参与排名.*?住建局.*?≥69%", text, re.DOTALL)
 
 
+def with_history(report, months):
+    return report | {"history": dict(zip(list_months(), months, strict=True))}
+
+
+NO_CASES = month_of_cases(0, 0)
+GROWING = with_history(
+    BUSY, [NO_CASES, NO_CASES, month_of_cases(3_000, late=9), NO_CASES, *[month_of_cases(4_812)] * 8]
+)
+PATCHY = with_history(RATED, [ratings(100, 15), AT_LEAST, ratings(None, None, None), *[ratings()] * 9])
+
+
+def test_five_figures_with_their_trends_and_the_problems_come_first_and_the_rest_folds():
+    first, _, folded = open_page().partition("oh-report-folds")
+    assert re.findall("<dt>(.*?)</dt>", first) == ["申报", "按时办结率", "网上申报率", "免提交材料", "好评率"]
+    assert (first.count('class="oh-line__last"'), first.count("oh-concerns__who")) == (5, 5)
+    assert "↓ 变差" in read_tile(first, "按时办结率")
+    assert re.findall("<dt>(.*?)</dt>", folded)[:5] == ["办结", "办结天数", "要求补正", "评价数", "差评整改率"]
+
+
+def test_counts_start_at_zero_and_months_before_the_first_case_are_gaps():
+    page = open_page(GROWING)
+    assert read_scale(page, "申报") == ("5,000", "0")
+    assert list_points(page, "申报")[:3] == [(18.2, 40), (27.3, 100), (36.4, 3.8)]
+    assert "2026年1月: –; 2026年2月: 3,000; 2026年3月: 0; 2026年4月: 4,812" in read_tile(page, "申报")
+    assert read_scale(page, "按时办结率") == ("100%", "90%")
+    assert [x for x, _ in list_points(page, "按时办结率")[:2]] == [18.2, 36.4]
+
+
+def test_documents_that_nobody_has_counted_are_a_gap():
+    uncounted = month_of_cases() | {"documents_needed": 0, "documents_spared": 0}
+    page = open_page(with_history(BUSY, [uncounted] * 10 + [month_of_cases()] * 2))
+    assert [x for x, _ in list_points(page, "免提交材料")] == [90.9, 100]
+
+
+def test_a_bounded_or_hidden_month_is_a_gap_that_no_line_crosses():
+    page = open_page(rated=PATCHY)
+    tile = read_tile(page, "好评率")
+    assert read_scale(page, "好评率") == ("100%", "80%")
+    assert list_points(page, "好评率")[:2] == [(0, 75), (27.3, 25)]
+    assert tile.count("<line") == 8
+    assert "2025年12月: 85%; 2026年1月: ≥69%; 2026年2月: –;" in tile
+    assert list_points(open_page(rated=ServiceUnavailable("rating")), "好评率") == []
+
+
+@pytest.mark.slow
+def test_pdf_and_workbook_have_the_twelve_months():
+    _, gateway = as_leader(GROWING, PATCHY)
+    pages = PdfReader(io.BytesIO(gateway.get("/report.pdf").content)).pages
+    printed = "".join("".join(page.extract_text() for page in pages).split())
+    assert "2026年1月––––≥69%2026年2月3,00090%60%90–" in printed
+    rows = list(load_workbook(io.BytesIO(gateway.get("/report.xlsx").content))["近 12 个月"].values)
+    assert len(rows) == 13
+    assert rows[2:4] == [("2026年1月", None, None, None, None, "≥69%"), ("2026年2月", 3_000, 0.9, 0.6, 90, None)]
+
+
 def test_many_bounds_are_counted_and_none_is_singled_out():
     codes = [f"office-{index}" for index in range(9)]
     cases = case_report(departments=[department(code, named(code, code)) for code in codes])
@@ -175,9 +244,11 @@ def test_late_decisions_are_not_compared_with_a_month_without_decisions():
 
 
 def test_counts_have_no_trend_until_the_month_is_over():
-    assert "上月 100 <span" in open_page()
+    assert "↑ 上升" in read_tile(open_page(), "申报")
     page = open_page(BUSY | {"as_of": "2026-11-03T01:00:00Z"})
-    assert "上月 100</dd>" in page
+    assert "↑" not in read_tile(page, "申报")
+    assert list_points(page, "申报")[-1] == (90.9, 0)
+    assert list_points(page, "按时办结率")[-1] == (100, 0)
     assert read_row(page, "总计")[3] == "↓ 2 3"
 
 
