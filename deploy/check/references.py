@@ -22,7 +22,7 @@ NOT_OURS: Final = (
     # of standards and other programs
     *("enquire_link", "message_payload", "message_state", "receipted_message_id", "fpt", "tmap", "up_pro_"),
     *("elements.item", "navigator.", "gateway.envoyproxy.io", "gateway.networking.k8s.io"),
-    *("SSLSocket.", "ru_maxrss", "scmp_arg_cmp", "snsapi_userinfo", "trio"),
+    *("SSLSocket.", "pg_trgm", "ru_maxrss", "scmp_arg_cmp", "snsapi_userinfo", "trio"),
     # examples, and names that are made at run time
     *("NNNN_", "a.0.b", "invoices.number", "link1_url", "minio.files.svc", "root.pem"),
     *("gateway/pages/halls/waiting_now", "gateway/pages/halls/templates/waiting_now"),
@@ -32,13 +32,11 @@ NOT_OURS: Final = (
 _UNTRACKED_FOLDERS: Final = {"__pycache__", "build", "node_modules", "own", "var"}
 _SKIPPED: Final = (
     "CHANGELOG",
-    "docs/README.md",
-    "docs/zh-Hans/README.md",
     "tests/released/",
     "tests/contract/released/",
     "tests/unit/deploy/test_references.py",
 )
-"""These have old names on purpose. The indexes of the docs list the pages that have moved."""
+"""These have old names on purpose."""
 _DEVELOPER_DOCS: Final = ("CONTRIBUTING.md", "docs/develop/")
 
 _HASH_COMMENT: Final = re.compile(r"# .*")

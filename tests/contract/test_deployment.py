@@ -574,15 +574,9 @@ def test_the_example_overlay_restricts_every_open_egress_rule() -> None:
     assert narrowed == wide
 
 
-def example_in_the_guide(kind: str) -> str:
-    pages = "".join((ROOT / "docs/operate/install" / name).read_text() for name in ("kubernetes.md", "proxy.md"))
-    examples = re.findall(r"```yaml\n(.*?)```", pages, re.DOTALL)
-    (example,) = (text for text in examples if f"kind: {kind}" in text)
-    return example
-
-
 def test_the_policy_of_the_guide_allows_egress_for_processes_that_need_the_proxy() -> None:
-    policy = yaml.safe_load(example_in_the_guide("NetworkPolicy"))
+    (example,) = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/operate/install/proxy.md").read_text(), re.DOTALL)
+    policy = yaml.safe_load(example)
     kubernetes_validate.validate(policy, kubernetes.VERSION, strict=True)
     chosen = kubernetes.selected(policy["spec"]["podSelector"], base())
     assert {workload["metadata"]["name"] for workload in chosen} == {*BY_PROXY, "operator"}
@@ -590,7 +584,7 @@ def test_the_policy_of_the_guide_allows_egress_for_processes_that_need_the_proxy
 
 
 def test_the_http_route_of_the_guide_targets_our_gateway() -> None:
-    example = example_in_the_guide("HTTPRoute")
+    example = (ROOT / "deploy/k8s/examples/gateway.yaml").read_text()
     objects = {document["kind"]: document for document in yaml.safe_load_all(example)}
     (backend,) = objects["HTTPRoute"]["spec"]["rules"][0]["backendRefs"]
     base = render(kubernetes.base_of(ROOT))

@@ -21,6 +21,7 @@ from tests.kubernetes.cluster import binaries, cluster
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3_600)]
 
 GUIDE = (ROOT / "docs/operate/install/kubernetes.md").read_text()
+OWN_FILES = (ROOT / "deploy/k8s/examples/own-files.yaml").read_text()
 ROLLBACK_COMMANDS = re.findall(r"^kubectl .*", (ROOT / "docs/operate/install/upgrade.md").read_text(), re.MULTILINE)
 PREVIOUS, NEW = "a" * 64, "b" * 64
 """The digests of two images."""
@@ -31,7 +32,7 @@ TIMEOUT = 600
 def overlay_in_the_guide() -> dict[str, object]:
     """Return what the guide's examples for the overlay say together."""
     whole: dict[str, object] = {}
-    for example in re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL):
+    for example in (*re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL), OWN_FILES):
         if "configMapGenerator:" in example:
             for name, entries in yaml.safe_load(example).items():
                 whole[name] = [*whole.get(name, []), *entries]  # type: ignore[misc]

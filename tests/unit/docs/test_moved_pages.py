@@ -1,8 +1,10 @@
-"""The manual's index leads from the paths that alerts and commands of released versions print to their pages."""
+"""The upgrade guide leads from the paths that alerts and commands of released versions print to their pages."""
 
 from __future__ import annotations
 
 import re
+
+import pytest
 
 from tests.support.repository import ROOT
 
@@ -22,9 +24,10 @@ MOVED_PAGES = {
 }
 
 
-def test_the_index_links_each_moved_page_to_its_new_location() -> None:
-    index = ROOT / "docs/README.md"
-    targets = dict(re.findall(r"^\| `docs/(.+?)` \| \[.+?\]\((.+?)\)", index.read_text(), re.MULTILINE))
+@pytest.mark.parametrize("folder", ["docs", "docs/zh-Hans"])
+def test_the_upgrade_guide_links_each_moved_page_to_its_new_location(folder: str) -> None:
+    guide = ROOT / folder / "operate/install/upgrade.md"
+    targets = dict(re.findall(r"\[([a-z-]+\.md)\]\((.+?)\)", guide.read_text()))
     assert set(targets) == MOVED_PAGES
     for target in targets.values():
-        assert (index.parent / target).read_text().startswith("# ")
+        assert (guide.parent / target).read_text().startswith("# ")
