@@ -95,7 +95,8 @@ def test_the_first_example_of_results_saves_a_pdf(run_first_example: RunFirstExa
 
 def test_whoever_follows_the_guide_to_webhooks_receives_an_event(platform: Platform, tmp_path: Path) -> None:
     port = str(free_port())
-    subscribe, receive, ask = (example.replace("9999", port) for example in examples("webhooks")[:3])
+    subscribe, ask = (example.replace("9999", port) for example in examples("webhooks")[:2])
+    receive = (ROOT / "docs/integrate/receive.py").read_text().replace("9999", port)
     made = responses(run_example(platform, subscribe, tmp_path))[-1]
     (tmp_path / "receive.py").write_text(receive)
     with (tmp_path / "received").open("wb") as output:

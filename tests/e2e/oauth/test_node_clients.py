@@ -4,7 +4,6 @@ responses."""
 from __future__ import annotations
 
 import os
-import re
 import secrets
 import subprocess
 from collections.abc import Callable
@@ -26,7 +25,7 @@ from tests.support.servers.debian_servers import free_port
 from tests.support.servers.processes import SLOW
 from tests.support.servers.third_party_clients import REDIRECT_URI, Person, play
 
-GUIDE = ROOT / "docs/integrate/sign-in.md"
+EXAMPLE = ROOT / "docs/integrate/sign-in.mjs"
 
 Play = Callable[..., Any]
 
@@ -134,14 +133,13 @@ def test_openid_client_exchanges_tokens_at_the_counter(given: Play, issuer: str)
 
 
 def test_the_example_of_the_guide_signs_somebody_in(issuer: str, onehall: Callable[..., str]) -> None:
-    (example,) = re.findall(r"```js\n(.*?)```", GUIDE.read_text(), re.DOTALL)
     redirect_uri = f"http://127.0.0.1:{free_port()}/callback"
     name = f"guide-{secrets.token_hex(4)}"
     options = ("--secret", "s+3 cret", "--redirect-uri", redirect_uri, "--scope", "openid profile")
     onehall("client", "add", name, *options)
     yours = {"ISSUER": issuer, "CLIENT_ID": name, "CLIENT_SECRET": "s+3 cret", "REDIRECT_URI": redirect_uri}
     # a script without a file finds its modules in the folder where it is started
-    command = [*node(), "--input-type=module", "--eval", example]
+    command = [*node(), "--input-type=module", "--eval", EXAMPLE.read_text()]
     with (
         closing(Person(redirect_uri=redirect_uri)) as person,
         subprocess.Popen(command, cwd=MODULES.parent, env=os.environ | yours, stdout=subprocess.PIPE, text=True) as run,

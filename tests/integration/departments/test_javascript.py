@@ -22,7 +22,8 @@ from tests.support.messaging.department_broker import Proxy, Queue, event, numbe
 from tests.support.servers.processes import SLOW, wait_until
 
 GUIDE = ROOT / "docs/integrate/events-javascript.md"
-LIBRARY, PROGRAM = re.findall(r"```js\n(.*?)```", GUIDE.read_text(), re.DOTALL)
+LIBRARY = GUIDE.with_name("hear.mjs").read_text()
+(PROGRAM,) = re.findall(r"```js\n(.*?)```", GUIDE.read_text(), re.DOTALL)
 MAX_LINES = 70
 
 DEPARTMENT = """

@@ -1,7 +1,7 @@
 """`onehall-register check` against the sample register, and the validators that it shares with the platform."""
 
 import json
-import re
+import runpy
 from dataclasses import asdict, replace
 from datetime import UTC, datetime
 
@@ -50,8 +50,7 @@ def test_the_sample_passes(register, record_type):
 @pytest.mark.parametrize("folder", ["docs", "docs/zh-Hans"])
 def test_the_function_in_the_guide_passes_and_the_guide_names_every_field(register, folder):
     guide = (ROOT / folder / "integrate/record-register.md").read_text()
-    module = {}
-    exec(re.search("```python\n(.*?)```", guide, re.DOTALL)[1], module)  # noqa: S102
+    module = runpy.run_path(str(ROOT / "docs/integrate/my_records.py"))
     register.server.find_record = module["find_record"]
     code, output = check(register.url)
     assert code == 0, output
@@ -194,8 +193,7 @@ def test_the_samples_documents_and_lists_pass(register, options):
 @pytest.mark.parametrize("folder", ["docs", "docs/zh-Hans"])
 def test_the_library_in_the_guide_passes_and_the_guide_names_every_fact(register, folder):
     guide = (ROOT / folder / "integrate/document-library.md").read_text()
-    module = {}
-    exec(re.search("```python\n(.*?)```", guide, re.DOTALL)[1], module)  # noqa: S102
+    module = runpy.run_path(str(ROOT / "docs/integrate/my_documents.py"))
     register.server.find_document = module["find_document"]
     code, output = check_documents(register, "cn-property-certificate", "--list")
     assert code == 0, output

@@ -16,7 +16,7 @@ from tests.support.repository import ROOT
 COPIED = {"deploy/offline/README.md"}
 """Pages that are read in a folder of their own, which has the manual in `docs`, too."""
 
-MENTION = re.compile(r"docs/(?<![\w/-]docs/)[\w/-]+(?:\.md(?:#[\w-]+)?|\.png)?")
+MENTION = re.compile(r"docs/(?<![\w/-]docs/)[\w/-]+(?:\.md(?:#[\w-]+)?|\.(?:png|py|mjs))?")
 """A pattern that begins with a literal is searched for many times faster than one that begins with a lookbehind."""
 
 
