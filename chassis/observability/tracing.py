@@ -14,6 +14,9 @@ second would be too small to see. The correlation id connects the two traces.
 
 An asyncio task inherits the current span. If a task outlives its request, start it with an empty `contextvars.Context`.
 Its calls would otherwise be added to that request's trace for ever.
+
+Spans are opened explicitly. Auto-instrumentation would record paths, queries, SQL and the texts of errors, which can
+contain access codes. For the same reason the SDK's provider is never the global one, and FastAPI's telemetry is off.
 """
 
 from __future__ import annotations

@@ -4,6 +4,8 @@ Steps that do not need each other run at the same time. `for-check` includes the
 scripts and the quick tests use. `for-tests`, `for-long` and `for-chaos` also include Debian packages that only tests
 need, such as Chromium (`debian.TOOLS`). `for-run` leaves out the development packages and the fonts: `make run` asks
 for `fonts` when the pages work. `for-docs` includes the generator of the manual's site.
+
+A step may use only the standard library, because it runs before any package is installed.
 """
 
 from __future__ import annotations

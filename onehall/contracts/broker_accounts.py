@@ -4,6 +4,11 @@ that it needs.
 RabbitMQ has three rights (see its "access control" guide). `configure` is needed to declare or delete, `write` to
 publish to an exchange and to bind a queue, and `read` to consume and to bind from an exchange. On a topic exchange the
 routing key is checked too. Nobody may write to the default exchange, through which every queue can be reached.
+
+Services may not declare queues or exchanges, because that right would let them escape their other limits. A process
+that may declare a queue can choose its dead-letter exchange. A process that may declare the RPC exchange can replace it
+with an exchange to which topic permissions do not apply. So the relays declare the queues for events, and the gateway
+declares the queues for RPC. A service waits until its queue exists.
 """
 
 from __future__ import annotations

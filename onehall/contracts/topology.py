@@ -103,6 +103,10 @@ def is_suspicious(redelivered: bool, headers: Mapping[str, Any] | None) -> bool:
 
     Messages that were redelivered less often are not read alone. The broker puts requeued messages behind those that
     were requeued before, so a consumer that takes one at a time after each loss would get them out of order.
+    Reading every message alone would take eight times as long.
+
+    The cost: a suspicious message that succeeds after all is handled after later ones. If its consumer also loses the
+    connection at that moment, one more message may be out of order.
     """
     count = (headers or {}).get("x-delivery-count")
     # a sender outside the platform may have written this header, but cannot mark a message as redelivered

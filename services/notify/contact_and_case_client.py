@@ -1,5 +1,9 @@
 """An API client for people's contact details, the states of cases and the names of service items. Names are cached;
-contact details are never stored here."""
+contact details are never stored here.
+
+Events have no personal data, and a copy of all contact details in `notify` would be a second place to protect. So they
+are fetched when a message is due. The cost: while the gateway or `identity` is down, messages wait.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,20 @@
-"""The combinations of values that exist, and the sets of them that the tests run."""
+"""The combinations of values that exist, and the sets of them that the tests run.
+
+To add a value:
+
+1. Write a class in the file of its dimension, and add an instance to the tuple at the file's end.
+
+2. Make the class act as a user would. Record the expected effects in the `Journey`: who has access, which tasks are
+pending, and which notifications must be sent. Find elements of a page by form, field name, link target and text, never
+by CSS class.
+
+3. If some combinations with your value cannot exist, return the reason from the class's method `why_not`.
+
+4. Try it with `--journey`. Then run the whole of `tests/e2e/test_journeys.py`, because a new value reshuffles the
+journeys that are not pinned. Run the new value's triples once, with `--further-journeys=all -k <value>`.
+
+5. If a journey finds a bug that needs a combination of three or more values, add that journey to `PINNED`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Polls the platform for the Platform page. All open pages share each poll, and nothing runs while none is open."""
+"""Polls the platform for the Platform page. All open pages share each poll, and nothing runs while none is open.
+
+The gateway faces the internet, so it has no credentials for databases, the broker's management or the cluster. It polls
+only `/statusz` of every replica, the RPC `list_findings` of each service, and Prometheus.
+"""
 
 from __future__ import annotations
 

@@ -3,6 +3,9 @@ matches.
 
 The search tries the written text first, then the pinyin, then similar spellings. It scans a thousand items in a few
 milliseconds, so no index on disk is needed (docs/develop/reasons/service-items.md).
+
+PostgreSQL's `pg_trgm` cannot find words of two characters, or match characters by their sound, and the PostgreSQL of
+local runs lacks it. A search engine would be one more server, for a list that fits in memory.
 """
 
 from __future__ import annotations

@@ -4,6 +4,9 @@ A part is a case, or waits to become one. It begins when every part that it need
 another way, the part does not begin, and this is the reason that is shown. If a review reopens that case, the part
 waits again. A part that has begun continues then, but is not approved until everything that it needs is approved
 again. This module uses no clock and no database.
+
+A joint case has no state machine, because its state could contradict the states of its parts. A waiting part is not a
+case yet, because a status "waiting" would have to be handled in every list, time limit and statistic.
 """
 
 from __future__ import annotations

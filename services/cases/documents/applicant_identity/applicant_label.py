@@ -1,6 +1,10 @@
 """What staff read of an applicant without a logged access: a company's name, or a person's family name (`陈**`).
 
-docs/develop/reasons/personal-data.md says why this is not logged. The full name never leaves this service for a list.
+The full name never leaves this service for a list.
+
+Showing a family name is not logged as a data access, because millions share it. Logging every row at every reload would
+bury the real accesses, and citizens would think that somebody had read their case. The cost: a rare family name with a
+service, or the name of a sole trader's business, can tell an officer whose case it is.
 """
 
 from __future__ import annotations

@@ -1,6 +1,9 @@
 """The ways in which a document is provided. Each has its rule and its SQL here, and all readers get it from `WAYS`.
 
 `docs/develop/recipes/documents.md` says how to add one.
+
+What is uploaded, seen, declared or stated absent under a compound material (`is_split`) counts for each of its parts,
+in that same way.
 """
 
 from __future__ import annotations

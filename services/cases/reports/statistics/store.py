@@ -14,6 +14,9 @@ with.
 Durations in days are small whole numbers, so percentiles are computed exactly from counts. Small counts are not hidden,
 because only the department, operators and leaders see them. A case that was passed to another department counts for the
 legally competent department, except in the number of open cases.
+
+The statistics lag by some seconds, and nothing is counted while the relay is down. If an event is deleted from the
+history before it was counted, the statistics never include it.
 """
 
 from __future__ import annotations

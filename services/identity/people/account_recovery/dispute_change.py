@@ -3,6 +3,10 @@ sessions, and disables the password.
 
 Opening the link in the notice changes nothing, because virus scanners open every link in an email. The owner must also
 press a button.
+
+The owner also gets a notice when a recovery begins. Disputing that notice stops the recovery, but does not lock the
+password. Otherwise a thief who has stolen the mailbox could lock the owner out, by starting a recovery and then
+disputing it.
 """
 
 from __future__ import annotations

@@ -7,6 +7,9 @@ because nobody can sign in to it.
 
 Accounts that a partner or an import of cases has opened are merged in the same way (`merge_unclaimed`). Operators merge
 the accounts that a clerk may not (`operator_merge`).
+
+The two accounts must have the same ID number or the same name (`can_merge`). The clerk may find the other account by
+its phone number, and a mistyped number would otherwise give a stranger the person's identity and cases.
 """
 
 from __future__ import annotations
