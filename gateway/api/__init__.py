@@ -3,7 +3,17 @@ authentication, is directly in this folder."""
 
 from gateway.api.account import access_log, companies, inbox, mandates
 from gateway.api.bulletins import bulletins
-from gateway.api.cases import archive, cases, notification_status, progress
+from gateway.api.cases import (
+    actions,
+    archive,
+    assignments,
+    cases,
+    export,
+    notification_status,
+    person_search,
+    progress,
+    references,
+)
 from gateway.api.casework import answer_changes, applicant_questions, notes, second_officer_confirmation, step_records
 from gateway.api.counter import identity_assurance, presence_proofs
 from gateway.api.department import standard_texts, statistics, subscriptions, webhooks
@@ -24,6 +34,11 @@ ROUTERS = tuple(
     for part in (
         service_items,
         cases,
+        assignments,
+        person_search,
+        export,
+        references,
+        actions,
         notes,
         applicant_questions,
         step_records,

@@ -6,13 +6,10 @@ import uuid
 from collections.abc import Mapping
 from typing import Any, TypeVar
 
-from chassis.domain.responses.cases import CaseView
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.rpc.client import Rpc
-from gateway.rpc.methods import cases, identity
-from onehall.contracts import identity_documents
+from gateway.rpc.methods import identity
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import Fault, InvalidInput
 
 
 def new_idempotency_key() -> str:
@@ -37,32 +34,6 @@ async def account_of(rpc: Rpc, actor: Actor) -> dict[str, Any] | None:
     """
     account: dict[str, Any] | None = await rpc.by(actor).call(identity.get_known_facts)
     return account
-
-
-async def filing_options(rpc: Rpc, actor: Actor, **options: Any) -> dict[str, Any]:
-    """Return the options for filing a case: those in `options`, and the applicant's account. Registers find documents
-    by the confirmed ID number in the account."""
-    return options | {"account": await account_of(rpc, actor)}
-
-
-async def file_for(
-    rpc: Rpc, actor: Actor, person: tuple[str, str], item: str, form: dict[str, Any], options: dict[str, Any]
-) -> CaseView:
-    """File a case as a partner. `person` are the number of the applicant's identity document and their name, and
-    `options` has the partner's `reference` and the other parts of the filing.
-
-    `cases` checks the agreement and the application first. Only then is the person looked up, or an account opened.
-    """
-    document = identity_documents.recognized(person[0])
-    number = document[1] if document else None
-    before = await rpc.by(actor).call(cases.get_partner_filing, item, form, document_number=number, **options)
-    if before is not None:
-        if not await rpc.by(actor).call(identity.get_applicant_match, *person, before["applicant"]):
-            raise InvalidInput([Fault(pointer="/reference", rule="unique", value="reference")])
-        return before
-    identified = await rpc.by(actor).call(identity.identify_for_partner, *person)
-    known = {"applicant": identified["subject"], "account": identified["account"]}
-    return await rpc.by(actor).call(cases.submit_for_applicant, item, form, **options, **known)
 
 
 def why_unused(reason: str, translate: Catalogue) -> str:

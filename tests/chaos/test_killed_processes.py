@@ -37,7 +37,7 @@ def test_a_retry_after_the_service_was_killed_past_its_commit_files_one_case(pla
     key = str(uuid.uuid4())
     people.example("residence-permit")
     people.sign_in("citizen")
-    failpoint = Failpoint("rpc.done.cases.submit_case", tmp_path)
+    failpoint = Failpoint("rpc.done.cases.submit_application", tmp_path)
     with replaced_process(platform, "cases", ["services.cases"], failpoint) as cases:
         background = Thread(target=_file_until_failpoint, args=(failpoint, people, key))
         background.start()

@@ -25,9 +25,9 @@ pytestmark = pytest.mark.long
 
 FILING = {
     ("gateway", "POST /api/v1/cases"): None,
-    ("gateway", "call cases.submit_case"): "POST /api/v1/cases",
-    ("cases", "cases.submit_case"): "call cases.submit_case",
-    ("cases", "create case.submitted"): "cases.submit_case",
+    ("gateway", "call cases.submit_application"): "POST /api/v1/cases",
+    ("cases", "cases.submit_application"): "call cases.submit_application",
+    ("cases", "create case.submitted"): "cases.submit_application",
     ("relay-cases", "publish case.submitted"): "create case.submitted",
     ("rating", "handle case.submitted"): "create case.submitted",
     ("notify", "handle case.submitted"): "create case.submitted",
@@ -85,7 +85,7 @@ def require_whole_filing(collector: Collector, filed: httpx2.Response, transport
     names = {span.id: span.name for span in spans}
     assert {(span.process, span.name): names.get(span.parent) for span in spans}.items() >= FILING.items()
     assert [span.name for span in spans if not span.parent] == ["POST /api/v1/cases"]
-    (call,) = (span for span in spans if span.name == "call cases.submit_case")
+    (call,) = (span for span in spans if span.name == "call cases.submit_application")
     assert call.attributes == {"onehall.transport": transport}
 
 
@@ -153,7 +153,7 @@ def test_a_process_that_stops_sends_its_last_spans(platform: Platform, collector
     filed = people.file().raise_for_status()
     for name in ("gateway", "cases"):
         platform.restart(name)
-    await_trace(collector, filed, ("gateway", "POST /api/v1/cases"), ("cases", "cases.submit_case"))
+    await_trace(collector, filed, ("gateway", "POST /api/v1/cases"), ("cases", "cases.submit_application"))
 
 
 def test_a_collector_that_hangs_holds_up_nothing(platform: Platform, collector: Collector, people: People) -> None:

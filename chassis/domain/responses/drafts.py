@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal, NotRequired, TypedDict
 from uuid import UUID
 
 from chassis.domain.responses import LanguageText
-from chassis.domain.responses.cases import Channel
+from chassis.domain.responses.cases import CaseView, Channel
 from chassis.domain.responses.documents import DocumentsView
 from chassis.domain.responses.for_whom import DraftForWhom
 from chassis.domain.responses.second_attempts import BegunFrom
@@ -127,3 +127,17 @@ class DraftFile(TypedDict):
     repeats: list[dict[str, Any]]
     may_accept: bool
     needs_verified_identity: NotRequired[bool]
+
+
+class FiledAsCase(TypedDict):
+    is_joint: Literal[False]
+    case: CaseView
+
+
+class FiledAsJointCase(TypedDict):
+    is_joint: Literal[True]
+    case: dict[str, Any]
+
+
+FiledDraft = FiledAsCase | FiledAsJointCase
+"""What a draft has become."""

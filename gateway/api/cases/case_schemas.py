@@ -7,11 +7,12 @@ from typing import Annotated, Any, Final, Literal
 
 from pydantic import BaseModel, Field
 
+from chassis.domain.filing_options import FilingOptions
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses import cases as responses
 from chassis.domain.responses.cases import CaseStatus, Decision
 from chassis.domain.withholding import Withholding
-from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom
+from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom, dump_for_whom
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.cases.result_edit_schemas import ResultEdits
 from gateway.api.counter.presence_schemas import NewPerson
@@ -67,6 +68,17 @@ class CaseFiling(Body):
         description="for partners, needed: your own number for this application. However often you call, it files one"
         " case. It must not contain an ID number",
     )
+
+    def to_options(self) -> FilingOptions:
+        return FilingOptions(
+            item_version=self.item_version,
+            documents=self.documents,
+            consents=self.consents,
+            declarations=self.declarations,
+            confirmations=self.confirmations,
+            wants_officer=self.wants_officer,
+            for_whom=dump_for_whom(self.for_whom),
+        )
 
 
 class MissingThing(Body):

@@ -40,8 +40,8 @@ class NewForWhom(Body):
     )
 
 
-def as_option(for_whom: NewForWhom | None) -> dict[str, Any]:
-    return {"for_whom": for_whom.model_dump(exclude_none=True)} if for_whom else {}
+def dump_for_whom(for_whom: NewForWhom | None) -> dict[str, Any] | None:
+    return for_whom.model_dump(exclude_none=True) if for_whom else None
 
 
 @describes(responses.NamedPersonView)

@@ -6,7 +6,7 @@ from pydantic import BaseModel
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, Services
-from gateway.api.cases.cases import Purpose
+from gateway.api.cases.parameters import Purpose
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.rpc.methods import cases

@@ -10,8 +10,8 @@ from chassis.domain.responses import case_file
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
 from gateway.api.cases.case_schemas import UNPUBLISHED_IN_HISTORY
-from gateway.api.cases.cases import Purpose
 from gateway.api.cases.official_schemas import OFFICIAL, Official
+from gateway.api.cases.parameters import Purpose
 from gateway.api.documents.document_schemas import File
 from gateway.api.response_models import describes
 from gateway.api.results.results import FILE_FORM

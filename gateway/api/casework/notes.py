@@ -6,7 +6,7 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
-from gateway.api.cases.cases import Purpose
+from gateway.api.cases.parameters import Purpose
 from gateway.api.casework.note_schemas import CaseNotes, CaseNoteWriting
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import IdempotencyKeyHeader

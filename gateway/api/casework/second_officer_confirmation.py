@@ -8,7 +8,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.acting_staff_names import Colleague
-from gateway.api.cases.cases import IfMatch
+from gateway.api.cases.parameters import IfMatch
 from gateway.api.casework.second_officer_schemas import CasesToConfirm, NewSecondOfficerRequest, SecondOfficerAsking
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit

@@ -9,8 +9,8 @@ from starlette.responses import JSONResponse, Response
 from chassis.domain.responses.case_file import StepRecordList, StepRecordView
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
-from gateway.api.cases.cases import Purpose
 from gateway.api.cases.official_schemas import OFFICIAL, Official
+from gateway.api.cases.parameters import Purpose
 from gateway.api.documents.document_schemas import File
 from gateway.api.response_models import describes
 from gateway.api.results.results import FILE_FORM

@@ -10,7 +10,7 @@ from fastapi import Query, Request
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, FileService, Services
-from gateway.api.cases.cases import Purpose
+from gateway.api.cases.parameters import Purpose
 from gateway.api.documents.document_schemas import AbsentDocuments, Documents, File
 from gateway.api.documents.evidence_schemas import ChosenDocuments
 from gateway.api.router_factory import make_router

@@ -9,7 +9,7 @@ from fastapi import Depends
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, Services, get_source
-from gateway.api.cases.cases import IfMatch, Purpose
+from gateway.api.cases.parameters import IfMatch, Purpose
 from gateway.api.documents.evidence_schemas import (
     EvidenceAnswer,
     EvidenceDecision,

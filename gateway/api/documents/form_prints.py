@@ -8,7 +8,7 @@ from fastapi import Request
 from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services
-from gateway.api.cases.cases import Purpose
+from gateway.api.cases.parameters import Purpose
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.printing.forms.printer import PDF

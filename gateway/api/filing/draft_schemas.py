@@ -6,8 +6,9 @@ from typing import Annotated, Any
 
 from pydantic import BaseModel, Field
 
+from chassis.domain.filing_options import FilingOptions
 from chassis.domain.responses import drafts as responses
-from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom
+from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom, dump_for_whom
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Form
 
@@ -75,6 +76,16 @@ class DraftSubmission(Body):
     wants_officer: bool = Field(
         default=False, description="true if the applicant wants an officer to decide, and no automatic approval"
     )
+
+    def to_options(self) -> FilingOptions:
+        return FilingOptions(
+            revision=self.revision,
+            consents=self.consents,
+            declarations=self.declarations,
+            confirmations=self.confirmations,
+            wants_officer=self.wants_officer,
+            for_whom=dump_for_whom(self.for_whom),
+        )
 
 
 @describes(responses.NewerVersion)

@@ -12,15 +12,14 @@ from chassis.domain.responses.drafts import DraftSummary
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.case_schemas import Case
-from gateway.api.cases.for_whom_schemas import as_option
 from gateway.api.filing.draft_schemas import Draft, DraftBeginning, DraftList, DraftSaving, DraftSubmission, SavedDraft
 from gateway.api.joint.joint_schemas import WholeJoint
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Id, Text
 from gateway.rpc.methods import cases
-from gateway.usecases.filing_context import filing_options, with_consent_explanations
+from gateway.usecases.filing_context import account_of, with_consent_explanations
 from gateway.usecases.prefill import begin_prefilled, get_prefilled_draft
-from onehall.contracts.errors import DraftChanged, ItemIsJoint, NotFound
+from onehall.contracts.errors import DraftChanged
 
 router = make_router("drafts", "/drafts")
 
@@ -85,25 +84,12 @@ async def submit_draft(
 ) -> Response:
     """File the draft as it is saved. It becomes a case or a joint case. If you repeat the request, you get the same
     case again."""
-    body = submission or DraftSubmission()
-    declared: list[Any] = [body.declarations] if body.declarations else []
-    options = await filing_options(services, actor, **({"consents": body.consents} if body.consents else {}))
-    options |= as_option(body.for_whom)
-    if body.revision is not None:
-        options["revision"] = body.revision
-    # officers decide every part of a joint case anyway
-    single: dict[str, Any] = options | ({"wants_officer": True} if body.wants_officer else {})
-    if body.confirmations is not None:
-        single["confirmations"] = body.confirmations
-    try:
-        filed = await services.by(actor).call(cases.submit_draft, draft, *declared, **single)
-        case = with_consent_explanations(filed)
-    except (ItemIsJoint, NotFound):
-        joint = with_consent_explanations(
-            await services.by(actor).call(cases.submit_joint_draft, draft, *declared, **options)
-        )
-        return JSONResponse(joint, status_code=201, headers={"Location": f"/api/v1/joint-cases/{joint['number']}"})
-    return JSONResponse(case, status_code=201, headers={"Location": f"/api/v1/cases/{case['number']}"})
+    options = (submission or DraftSubmission()).to_options()
+    account = await account_of(services, actor)
+    filed = await services.by(actor).call(cases.submit_from_draft, draft, options=options, account=account)
+    case = with_consent_explanations(filed["case"])
+    collection = "joint-cases" if filed["is_joint"] else "cases"
+    return JSONResponse(case, status_code=201, headers={"Location": f"/api/v1/{collection}/{case['number']}"})
 
 
 def _base_of(draft: str, base: int | None, if_match: str | None) -> tuple[int | None, bool]:

@@ -6,13 +6,12 @@ from __future__ import annotations
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, Services
-from gateway.api.cases.cases import IdempotencyKey
-from gateway.api.cases.for_whom_schemas import as_option
+from gateway.api.cases.parameters import IdempotencyKey
 from gateway.api.joint.joint_schemas import JointAction, JointFiling, JointList, WholeJoint
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
 from gateway.rpc.methods import cases
-from gateway.usecases.filing_context import account_of, filing_options, new_idempotency_key, with_consent_explanations
+from gateway.usecases.filing_context import account_of, new_idempotency_key, with_consent_explanations
 
 router = make_router("joint cases", "/joint-cases")
 
@@ -23,9 +22,10 @@ async def submit_joint_case(
 ) -> Response:
     """File a joint case. If you may have to retry the request, send an `Idempotency-Key`, as for `POST /cases`."""
     key = idempotency_key or new_idempotency_key()
-    options = await filing_options(services, actor, **filing.model_dump(exclude={"item", "form", "for_whom"}))
-    options |= as_option(filing.for_whom)
-    filed = await services.by(actor).call(cases.submit_joint_case, filing.item, filing.form, key, **options)
+    account = await account_of(services, actor)
+    filed = await services.by(actor).call(
+        cases.submit_joint_application, filing.item, filing.form, key, options=filing.to_options(), account=account
+    )
     joint = with_consent_explanations(filed)
     return JSONResponse(joint, status_code=201, headers={"Location": f"/api/v1/joint-cases/{joint['number']}"})
 

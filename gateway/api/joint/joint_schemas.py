@@ -7,10 +7,11 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
+from chassis.domain.filing_options import FilingOptions
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses.cases import CaseStatus, Decision
 from gateway.api.cases.case_schemas import TASKS, Due, HistoryEntry, Task, UnusedConsent
-from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom
+from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom, dump_for_whom
 from gateway.api.documents.document_schemas import Documents
 from gateway.api.item_schemas import ItemDocument, NamedItem
 from gateway.api.schemas import Body, Code, Form, Ids
@@ -43,6 +44,15 @@ class JointFiling(Body):
         max_length=30,
         description="documents that the applicant declares instead of handing them in, once for all parts",
     )
+
+    def to_options(self) -> FilingOptions:
+        return FilingOptions(
+            item_version=self.item_version,
+            documents=self.documents,
+            consents=self.consents,
+            declarations=self.declarations,
+            for_whom=dump_for_whom(self.for_whom),
+        )
 
 
 class JointAction(Body):

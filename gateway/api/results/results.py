@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
-from gateway.api.cases.cases import IfMatch, Purpose
+from gateway.api.cases.parameters import IfMatch, Purpose
 from gateway.api.documents.document_schemas import File
 from gateway.api.documents.documents import FORM_OF_CASE
 from gateway.api.results.draft_schemas import ResultDraft

@@ -54,7 +54,7 @@ from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import begin_draft
 from gateway.web.csrf_and_security_headers import WITH_CAMERA
-from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.page import FormReplaced, Page, ThisPage, text_in
 from onehall.contracts.errors import (
     DraftChanged,
     InvalidInput,
@@ -338,24 +338,23 @@ async def _submit(
     """File the case with the answers that are on the page. The draft's id is the idempotency key, so the same form
     cannot be filed twice. `revision` is the one of the draft with these answers."""
     ticks = _ticks_in(posted)
-    options: dict[str, Any] = {
-        "consents": ticks.consents or None,
-        "declarations": ticks.declarations or None,
-        "account": account,
-    }
-    if ticks.seen:
-        options["seen"] = ticks.seen
-    if revision is not None:
+    with deciding(page, posted) as options:
+        options["consents"] = list(ticks.consents) or None
+        options["declarations"] = list(ticks.declarations) or None
+        options["seen"] = list(ticks.seen) or None
         options["revision"] = revision
-    with deciding(page, posted) as decision:
-        options |= decision
         if Form.of(item).groups:
             # only the draft has the rows, so a second press could not send the same form again
-            return await page.call(cases.submit_draft, draft, is_whole=False, **options)
+            options["is_whole"] = False
+            filed = await page.call(cases.submit_from_draft, draft, options=options, account=account)
+            if filed["is_joint"]:
+                raise FormReplaced(f"{page.channel.base}/joint/{filed['case']['number']}?submitted=1")
+            return filed["case"]
+        options["item_version"] = item.get("version")
         if (chosen := for_whom_fields.to_request(form.content)) and not held_licence.find_number(form.content):
             options["for_whom"] = chosen
         answers = for_whom_fields.without_fields(form.content)
-        return await page.call(cases.submit_case, item["code"], answers, draft, item.get("version"), **options)
+        return await page.call(cases.submit_application, item["code"], answers, draft, options=options, account=account)
 
 
 async def _accept(page: Page, clerk: Visitor, case: CaseView) -> None:

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
-from typing import Any, Final
+from typing import Final
 from urllib.parse import urlencode
 
 from starlette.datastructures import FormData
 
+from chassis.domain.filing_options import FilingOptions
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.page import FormReplaced, Page, text_in
 from onehall.contracts.errors import NotFound
@@ -25,9 +26,9 @@ FINGERPRINT: Final = "_fingerprint"
 
 
 @contextmanager
-def deciding(page: Page, posted: FormData) -> Iterator[dict[str, Any]]:
-    """Yield the options for the RPC that files the posted page. If its offer has changed, lead to the new one."""
-    options: dict[str, Any] = {}
+def deciding(page: Page, posted: FormData) -> Iterator[FilingOptions]:
+    """Yield the first options for the RPC that files the posted page. If its offer has changed, lead to the new one."""
+    options = FilingOptions()
     if page.request.url.path.endswith(TO_OFFICER) or text_in(posted, "wish") == OFFICER:
         options["wants_officer"] = True
     if fingerprint := text_in(posted, FINGERPRINT)[:64]:

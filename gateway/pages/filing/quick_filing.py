@@ -31,7 +31,7 @@ from gateway.pages.forms.fields import Field, Section, build_field
 from gateway.pages.forms.repeating_groups import changes_in
 from gateway.pages.forms.schema_form import ASKED, FilledForm
 from gateway.rpc.methods import cases
-from gateway.usecases.filing_context import account_of, filing_options, id_number_of
+from gateway.usecases.filing_context import account_of, id_number_of
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFound, TooManyDrafts
@@ -284,8 +284,7 @@ async def confirm(page: ThisPage, draft: str) -> Response:
         saved = await save_draft(page, draft, item["code"], changes, posted)
     except NotFound:
         # the draft was already filed: somebody who presses the button twice is led to the case
-        item = await page.items.get(text_in(posted, "item")[:64])
-        return await _file(page, draft, item, posted, revision_in(posted))
+        return await _file(page, draft, posted, revision_in(posted))
     if saved["conflicts"]:
         opened = await open_draft(page, draft)
         form = FilledForm.filled(item, opened.draft["form"] | typed.content, page.translate)
@@ -320,17 +319,17 @@ async def _file_if_plausible(
         return _page(page, opened, opened.form.with_unseen_warnings(posted), status=422)
     if SHOWN in posted and have_changed((opened := await open_draft(page, draft)).found, posted):
         return _page(page, opened, opened.form.without_gaps(), status=409, messages=(page.translate("costs.changed"),))
-    return await _file(page, draft, item, posted, saved["revision"])
+    return await _file(page, draft, posted, saved["revision"])
 
 
-async def _file(page: Page, draft: str, item: dict[str, Any], posted: FormData, revision: int) -> Response:
-    options = await filing_options(page.rpc, page.actor, revision=revision, is_whole="later" not in posted)
-    if "parts" in item:
-        joint = await page.call(cases.submit_joint_draft, draft, **options)
-        return RedirectResponse(f"{page.channel.base}/joint/{joint['number']}?submitted=1", 303)
-    with deciding(page, posted) as decision:
-        case = await page.call(cases.submit_draft, draft, **options, **decision)
-    return RedirectResponse(f"{page.channel.base}/cases/{case['number']}?submitted=1", 303)
+async def _file(page: Page, draft: str, posted: FormData, revision: int) -> Response:
+    account = await account_of(page.rpc, page.actor)
+    with deciding(page, posted) as options:
+        options["revision"] = revision
+        options["is_whole"] = "later" not in posted
+        filed = await page.call(cases.submit_from_draft, draft, options=options, account=account)
+    collection = "joint" if filed["is_joint"] else "cases"
+    return RedirectResponse(f"{page.channel.base}/{collection}/{filed['case']['number']}?submitted=1", 303)
 
 
 async def _refused(page: Page, draft: str, errors: list[Fault]) -> Response:

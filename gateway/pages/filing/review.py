@@ -48,7 +48,7 @@ from gateway.pages.forms.fields import shown_value
 from gateway.pages.forms.repeating_groups import changes_in, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc.methods import cases
-from gateway.usecases.filing_context import account_of, filing_options
+from gateway.usecases.filing_context import account_of
 from gateway.web.edit_conflicts import is_unchanged
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFiledHere, NotFound
@@ -230,25 +230,21 @@ async def _save_answers(page: Page, draft: str, item: dict[str, Any], posted: Fo
 
 async def _file(page: Page, draft: str, item: dict[str, Any], posted: FormData, revision: int) -> Response:
     ticks = Ticks.posted(posted)
-    options = await filing_options(
-        page.rpc,
-        page.actor,
-        consents=ticks.consents or None,
-        declarations=ticks.declarations or None,
-        revision=revision,
-        is_whole="later" not in posted,
-    )
-    if ticks.seen:
-        options["seen"] = ticks.seen
-    if "parts" in item:
-        joint = await page.call(cases.submit_joint_draft, draft, **options)
-        return RedirectResponse(f"{page.channel.base}/joint/{joint['number']}?submitted=1", 303)
     confirmed = online_forms.read_ticked(posted)
-    if confirmed or (online_forms.has_online_forms(item) and page.channel is not VISIT_CHANNEL):
-        options["confirmations"] = confirmed
-    with deciding(page, posted) as decision:
-        case = await page.call(cases.submit_draft, draft, **options, **decision)
-    return RedirectResponse(filed_url(page, case["number"]), 303)
+    account = await account_of(page.rpc, page.actor)
+    with deciding(page, posted) as options:
+        options["consents"] = list(ticks.consents) or None
+        options["declarations"] = list(ticks.declarations) or None
+        options["seen"] = list(ticks.seen) or None
+        options["revision"] = revision
+        options["is_whole"] = "later" not in posted
+        if confirmed or (online_forms.has_online_forms(item) and page.channel is not VISIT_CHANNEL):
+            options["confirmations"] = confirmed
+        filed = await page.call(cases.submit_from_draft, draft, options=options, account=account)
+    number = filed["case"]["number"]
+    if filed["is_joint"]:
+        return RedirectResponse(f"{page.channel.base}/joint/{number}?submitted=1", 303)
+    return RedirectResponse(filed_url(page, number), 303)
 
 
 def filed_url(page: Page, number: str) -> str:

@@ -84,10 +84,13 @@ async def confirm_offer(page: ThisPage) -> Response:
     key = text_in(posted, "idempotency_key")[:64] or str(uuid.uuid4())
     try:
         with deciding(page, posted) as options:
+            options["item_version"] = version
             if beside_form := for_whom_fields.to_request(form.content):
                 options["for_whom"] = beside_form
             answers = for_whom_fields.without_fields(form.content)
-            case = await page.call(cases.submit_case, item["code"], answers, key, version, account=account, **options)
+            case = await page.call(
+                cases.submit_application, item["code"], answers, key, options=options, account=account
+            )
     except InvalidInput as error:
         return await _show_again(page, posted, form.with_errors(error.faults))
     except NotFiledHere as error:

@@ -92,6 +92,7 @@ def begin_part(
         applicant=joint.applicant,
         by=by,
         form=json.dumps(form, ensure_ascii=False),
+        answers=form,
         joint=joint.number,
         joint_item=joint.item,
         is_filed_with_joint=is_filed_with_it,

@@ -1,8 +1,9 @@
-"""Creates a case from a checked application: its row, first history entry, event and dates."""
+"""Creates a case from a checked application: its row, first history entry, deadlines and the event `case.submitted`.
+
+Every new case is made here, whether a person, a partner or a joint case files it.
+"""
 
 from __future__ import annotations
-
-import json
 
 from prometheus_client import Counter
 
@@ -27,38 +28,38 @@ _cases_filed = Counter("onehall_cases_filed", "Cases that were filed, through an
 
 
 def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> Filed | None:
-    """Save a new case with its first history entry, event and dates, and return it.
+    """Save a new case, and return it. Return None if the applicant has used the idempotency key before.
 
-    Return None if the applicant has used the idempotency key before. `draft` is the id of the draft that is filed, if
-    there is one.
+    `draft` is the id of the draft that the case may come from. The result names it only if it exists.
     """
-    begun = begin(tx, _filed(filing, tx), filing.item)
-    filed = store.insert_case(tx, filing, begun, day=filing_day(tx.now), draft=draft)
-    if filed is not None:
-        answers = json.loads(filing.form)
-        code = stated_company.find_code(filing.item, answers) or filing.stated_code
-        filed = filed._replace(case=stated_company.record(tx, filed.case, code))
-        index_answers(tx, filed.case, answers)
-        if filing.for_whom != ForWhom():
-            for_whom_store.save(tx.session, tx.ciphers.for_whom, filed.case.number, filing.for_whom)
-        index_holder(tx, filed.case, answers, filing.for_whom)
-        filed_with = filing.joint_item if filing.is_filed_with_joint else None
-        store.add_events(tx.session, actions.submitted(filed.case, filing.by, filed_with))
-        deadline_timers.schedule_next(tx, filed.case)
-        applicant_step_reminders.announce(tx, None, filed.case, filing.item.procedure)
-        after_commit(tx.session, _cases_filed.inc)
-    return filed
+    case = begin(tx, _make_case(tx, filing), filing.item)
+    inserted = store.insert_case(tx, filing, case, day=filing_day(tx.now), draft=draft)
+    if inserted is None:
+        return None
+    case = _record_parties(tx, filing, inserted.case)
+
+    # The outbox is part of this transaction, so the event is published only if the case is committed.
+    filed_with = filing.joint_item if filing.is_filed_with_joint else None
+    store.add_events(tx.session, actions.submitted(case, filing.by, filed_with))
+
+    deadline_timers.schedule_next(tx, case)
+    applicant_step_reminders.announce(tx, None, case, filing.item.procedure)
+    after_commit(tx.session, _cases_filed.inc)
+    return Filed(case, inserted.draft)
 
 
 def begin(tx: Transaction, case: Case, item: ServiceItem) -> Case:
     """Return a new case with its deadlines, in its first step."""
-    return actions.in_first_step(actions.begun(case, item.procedure, tx.calendars.of(item.region)), item.procedure)
+    calendar = tx.calendars.of(item.region)
+    case = actions.begun(case, item.procedure, calendar)
+    return actions.in_first_step(case, item.procedure)
 
 
-def _filed(filing: Filing, tx: Transaction) -> Case:
+def _make_case(tx: Transaction, filing: Filing) -> Case:
     item = filing.item
+    account = tx.account or {}
     return Case(
-        number="",
+        number="",  # the database assigns it
         item=item.code,
         item_version=item.version,
         department=item.department,
@@ -78,5 +79,17 @@ def _filed(filing: Filing, tx: Transaction) -> Case:
         agents=filing.agents or filing.by.guardian_at_counter,
         is_identified=filing.is_identified,
         is_by_representative=filing.is_by_representative,
-        language=filing.language or (tx.account or {}).get("language"),
+        language=filing.language or account.get("language"),
     )
+
+
+def _record_parties(tx: Transaction, filing: Filing, case: Case) -> Case:
+    """Save which company and which person the case is about. SQL cannot search an encrypted form, so also index the
+    answers by which other cases must find this one, for example to notice a second claim."""
+    credit_code = stated_company.find_code(filing.item, filing.answers) or filing.stated_code
+    case = stated_company.record(tx, case, credit_code)
+    index_answers(tx, case, filing.answers)
+    if filing.for_whom != ForWhom():
+        for_whom_store.save(tx.session, tx.ciphers.for_whom, case.number, filing.for_whom)
+    index_holder(tx, case, filing.answers, filing.for_whom)
+    return case

@@ -283,7 +283,7 @@ _NEWEST = select(*_CASE).order_by(cases.c.number.desc()).limit(bindparam("row_li
 
 @dataclass(frozen=True, slots=True)
 class Filing:
-    """A checked application that is ready to become a case. `form` is canonical JSON.
+    """A checked application that is ready to become a case. `form` is the `answers` as canonical JSON.
 
     `by` is who files it: the applicant, somebody for them, or the platform. `joint_item` is the item of the joint case,
     and `is_filed_with_joint` says that this part does not begin later. `filed_hall` is the hall where it is filed, if
@@ -304,6 +304,7 @@ class Filing:
     applicant: str
     by: Actor
     form: str
+    answers: dict[str, Any]
     idempotency_key: str | None = None
     request_digest: bytes = b""
     joint: str | None = None
@@ -332,6 +333,10 @@ class Filing:
     def uploader(self) -> str:
         """Return the owner of the drafts that contain the application's uploads: the applicant or the partner."""
         return self.applicant if self.partner is None else self.by.subject
+
+    @property
+    def usable_consents(self) -> list[str]:
+        return [document for document in self.consents if document not in self.unused_consents]
 
 
 class Filed(NamedTuple):
@@ -424,7 +429,7 @@ def _bind_form(tx: Transaction, filing: Filing) -> dict[str, object]:
     return {
         "form": None,
         "request_digest": b"",
-        "held_licence": form_store.find_licence(json.loads(filing.form)),
+        "held_licence": form_store.find_licence(filing.answers),
         "form_id": encrypted.id,
         "content": encrypted.content,
         "request": encrypted.request,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -83,6 +84,7 @@ def _prepared(
         applicant=applicant.subject,
         by=applicant,
         form=canonical,
+        answers=json.loads(canonical),
         idempotency_key=require_key(application.idempotency_key),
         filed_hall=applicant.counter if is_foreign else None,
         request_digest=digest_of(

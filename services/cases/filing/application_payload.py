@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+
+from chassis.domain.filing_options import FilingOptions
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,3 +40,24 @@ class Application:
     """The forms whose statements were ticked. A sender who gives this list, even an empty one, fills all forms in
     online. Without it, they may upload a form instead of answering its questions."""
     for_whom: object = None
+
+    @classmethod
+    def of(cls, item: str, form: object, idempotency_key: str | None, options: FilingOptions) -> Application:
+        return cls(
+            item=item,
+            form=form,
+            idempotency_key=idempotency_key,
+            item_version=options.get("item_version"),
+            documents=options.get("documents"),
+            consents=options.get("consents"),
+            declarations=options.get("declarations"),
+            seen=options.get("seen") or (),
+            wants_officer=options.get("wants_officer", False),
+            confirmations=options.get("confirmations"),
+            for_whom=options.get("for_whom"),
+        )
+
+    def without_own_choices(self) -> Application:
+        """Drop the choices that only the applicant of a single case has. Those of a joint case or of a partner never
+        count for the digest, so they must not make a repeated request look like another one."""
+        return replace(self, wants_officer=False, confirmations=None)

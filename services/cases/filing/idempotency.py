@@ -17,6 +17,7 @@ import hashlib
 from collections.abc import Sequence
 from typing import TypeVar
 
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput
 from services.cases.core import store as cases
 from services.cases.core.for_whom.domain import ForWhom
@@ -25,6 +26,7 @@ from services.cases.core.joint_parts import store as joint_cases
 from services.cases.core.joint_parts.domain import JointCase
 from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view, unused_view
 from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.declarations.domain import require_codes
 from services.cases.documents.for_whom import answer as for_whom_answer
@@ -136,3 +138,30 @@ def require_repeat(filing: Filing, found: tuple[AnyCase, bytes] | None) -> AnyCa
     if digest != filing.request_digest:
         raise IdempotencyKeyReused(filing.idempotency_key)
     return filed
+
+
+def replay(tx: Transaction, filing: Filing) -> CaseView:
+    """Return the case that has this filing's key. Raise `IdempotencyKeyReused` if it is another application."""
+    case = require_repeat(filing, cases.load_filed(tx, filing.applicant, filing.idempotency_key))
+    return confirm_filed(tx, case)
+
+
+def find_filed(tx: Transaction, application: Application) -> CaseView | None:
+    """Return the case that the same application filed before.
+
+    This also works if the application would be refused today because its item has changed.
+    """
+    found = case_filed_with(tx, require_key(application.idempotency_key))
+    if found is None:
+        return None
+    case, digest = found
+    if not is_repeat(tx, application, case, digest):
+        return None
+    return confirm_filed(tx, case)
+
+
+def confirm_filed(tx: Transaction, case: Case) -> CaseView:
+    """Return the response to a repeated filing of this case."""
+    await_replication(tx, case)
+    unused = cases.load_unused_consents(tx.session, case.number)
+    return {**case_view(case, tx.catalogue), **unused_view({case.number: unused})}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -42,7 +41,6 @@ class NewApplication:
 
     filing: Filing
     description: dict[str, Any]
-    answers: Mapping[str, Any]
     draft: str | None
     cases: Mapping[str, Case]
     joint: str | None = None
@@ -53,10 +51,10 @@ class NewApplication:
 
     @property
     def _resolved(self) -> dict[str, Any]:
-        return conditional_documents.resolve(self.description, self.answers)
+        return conditional_documents.resolve(self.description, self.filing.answers)
 
     def attach_files(self, tx: Transaction) -> None:
-        signed_prints.outdate_for_filing(tx, self.filing, self.draft, self.answers)
+        signed_prints.outdate_for_filing(tx, self.filing, self.draft, self.filing.answers)
         attachments.attach_to_case(
             tx.session, self.filing, self._resolved, self.draft, number=self._first_number, joint=self.joint
         )
@@ -64,15 +62,16 @@ class NewApplication:
     def take_over_draft(self, tx: Transaction) -> TakenOver:
         """Move the rest of the draft, and delete it. Attach the files first: those of a deleted draft are lost."""
         item = self.filing.item
+        answers = self.filing.answers
         applicant = self.filing.applicant
-        chosen = offers.move_to_cases(tx, self.draft, item, self.answers, self.cases)
+        chosen = offers.move_to_cases(tx, self.draft, item, answers, self.cases)
         moved = draft_evidence.move_to_cases(tx, self.draft, applicant, item.code, self.cases)
-        moved |= record_offers.move_to_cases(tx, self.draft, item, self.answers, self.cases)
-        objections.move_to_cases(tx, self.draft, item, self.answers, self.cases)
+        moved |= record_offers.move_to_cases(tx, self.draft, item, answers, self.cases)
+        objections.move_to_cases(tx, self.draft, item, answers, self.cases)
         absent = absences.move_to_case(tx, self.draft, applicant, self._resolved, self.joint or self._first_number)
         if self.joint:
             offers.share_with_parts(tx, self.joint, chosen)
-        prefills.move_to_cases(tx, self.draft, applicant, item, self.answers, self.cases)
+        prefills.move_to_cases(tx, self.draft, applicant, item, answers, self.cases)
         drafts.file_draft(tx.session, self.draft, applicant, item.code)
         return TakenOver(bool(chosen or moved), absent)
 
@@ -96,7 +95,9 @@ class NewApplication:
         # A clerk has the documents on paper.
         if self.filing.by.channel != COUNTER:
             owner = self.joint or self._first_number
-            application = loaders.Application(owner, self.filing.applicant, self.description, self.answers, facts)
+            application = loaders.Application(
+                owner, self.filing.applicant, self.description, self.filing.answers, facts
+            )
             due = loaders.list_due_at_filing(tx, application, is_joint=bool(self.joint), is_whole=is_whole)
             _require_none(due, unconfirmed)
         return facts
@@ -105,7 +106,7 @@ class NewApplication:
 def require_uploads(tx: Transaction, filing: Filing) -> None:
     """Check the documents of an application without a draft, a declaration or a consent, before its case exists. Raise
     what `NewApplication` would raise."""
-    answers = json.loads(filing.form)
+    answers = filing.answers
     resolved = conditional_documents.resolve(filing.item.description, answers)
     ids = filing.documents
     named = attachments.require_named(tx.session, filing, resolved, ids, number="", joint=None) if ids else []

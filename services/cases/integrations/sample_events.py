@@ -128,7 +128,7 @@ def _matching_item(tx: Transaction, subscription: Subscription) -> ServiceItem:
 
 def _file(tx: Transaction, item: ServiceItem) -> Case:
     form = validation.as_filed(item.description["example"], item.validator)
-    filing = Filing(item, _APPLICANT.subject, _APPLICANT, validation.require_valid(form, item.validator))
+    filing = Filing(item, _APPLICANT.subject, _APPLICANT, validation.require_valid(form, item.validator), form)
     filed = file_case(tx, filing)
     assert filed is not None  # noqa: S101 - only a repeated key would file nothing
     return filed.case

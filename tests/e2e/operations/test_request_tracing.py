@@ -31,5 +31,5 @@ def test_a_filing_is_traced_from_the_gateway_to_its_mail(platform: Platform, peo
     people.sign_in("citizen").post("/api/v1/cases", json=body, headers=headers).raise_for_status()
 
     await_line(platform, "gateway", request, "POST /api/v1/cases 201")
-    await_line(platform, "cases", request, "submit_case is")
+    await_line(platform, "cases", request, "submit_application is")
     await_line(platform, "sender-notify", request, "by mail")

@@ -27,9 +27,10 @@ from services.cases.filing.drafts import store as draft_store
 from services.cases.filing.drafts.earlier_files import list_earlier_files
 from services.cases.filing.drafts.queries import get_draft, list_documents
 from services.cases.filing.drafts.renewal import renew_certificate
-from services.cases.filing.joint.commands import act_on_joint_case, submit_joint_draft
-from services.cases.filing.submission import submit_case, submit_draft
+from services.cases.filing.joint.commands import act_on_joint_case
+from services.cases.filing.submission import submit_case
 from tests.support.cases.bundles import bundle_of, compiled
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.transactions import opened
 
 COMPANY = {"name": "青竹公司", "credit_code": "91350100M000100Y43", "address": "", "representative": ""}
@@ -211,7 +212,7 @@ def test_a_colleague_corrects_a_waiting_part_without_reading_the_id_number(first
     for document in first(get_draft, draft)["documents"]["missing"]:
         first.upload(draft, document)
     assert second(get_draft, draft)["documents"]["missing"]
-    number = first(submit_joint_draft, draft)["number"]
+    number = first(submit_draft, draft)["number"]
     form = second(joint_case_file.get_part, number, "lamp")["form"]
     assert first.id_number not in str([form, second(list_documents, {"joint": number})])
     second(act_on_joint_case, number, "correct", part="lamp", form=form | {"remark": "加急"})

@@ -28,7 +28,7 @@ from onehall.contracts.events import RatingGiven, RectificationOpened
 from services.cases.casework import case_file, rating_event_handler, rectification_event_handler
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.filing import application_checks, submission
+from services.cases.filing import application_checks, idempotency
 from services.cases.filing.application_payload import Application
 from tests.support.cases.driver import CLERK, OFFICER, Driver
 from tests.support.cases.transactions import transaction
@@ -231,7 +231,7 @@ def test_a_retry_after_the_item_has_changed_finds_the_filed_case(submit, citizen
             )
         with cases_database.transaction() as session:
             application = Application("elderly-card", form or example(), key, **more)
-            return submission.find_filed(transaction(session, actor), application)
+            return idempotency.find_filed(transaction(session, actor), application)
 
     assert again()["number"] == number
     assert again(form=example() | {"full_name": "李明"}) is None

@@ -39,6 +39,7 @@ from services.cases.filing.drafts.queries import get_draft, list_drafts
 from services.cases.filing.drafts.renewal import renew_certificate
 from services.cases.lists import queries as lists
 from services.cases.lists.my_cases import queries as overview
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.transactions import opened
 
 CODE, NAME = "91350100M000100Y43", "青竹餐饮有限公司"
@@ -91,7 +92,7 @@ def number(do, handler):
     """A case that a colleague of `handler` has filed."""
     draft = str(uuid.uuid4())
     do(replace(handler, act="a"), drafts.begin_draft, draft, "food", A, {})
-    return do(replace(handler, act="a"), submission.submit_draft, draft)["number"]
+    return do(replace(handler, act="a"), submit_draft, draft)["number"]
 
 
 def test_a_colleague_takes_over_and_the_company_gets_the_certificate(do, handler, number):
@@ -127,7 +128,7 @@ def test_a_colleague_corrects_without_reading_the_handlers_id_number(do, handler
     assert [each["named"] for each in do(handler, list_drafts)["items"]] == [NAME]
     shown = do(handler, get_draft, draft)["draft"]
     saved = do(handler, drafts.save_draft, draft, None, shown["form"], 0)
-    number = do(replace(handler, act="a"), submission.submit_draft, draft)["number"]
+    number = do(replace(handler, act="a"), submit_draft, draft)["number"]
     do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
     case, file = do(handler, case_file.get_case, number), do(handler, case_file.get_case_file, number)
     assert whole not in str([shown, saved, case, file | {"item": None}])

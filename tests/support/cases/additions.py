@@ -50,7 +50,7 @@ class Department(LinkDriver):
         draft = self.begin(code, **answers)
         for document in uploads:
             self.upload({"draft": draft}, document, name="scan.png", media_type="image/png")
-        return self.call("submit_case", code, answers, draft, **options)["number"]
+        return self.call("submit_application", code, answers, draft, options=options)["number"]
 
     def approve(self, number, granted=None, **edits):
         digest = self.call("get_result_draft", number, actor=self.officer)["digest"]

@@ -101,11 +101,12 @@ class Driver:
         `account`, `documents`, `consents`, `declarations` and `seen` are no answers, but go to the entrypoint.
         """
         item = item or self.item
-        options = _pop(answers, "account", "documents", "consents", "declarations", "seen")
+        options = _pop(answers, "documents", "consents", "declarations", "seen")
+        account = answers.pop("account", None)
         if form is None:
             form = self.example(item, **answers)
-        entrypoint = "submit_joint_case" if self.describe(item).get("parts") else "submit_case"
-        return self.call(entrypoint, item, form, key, **options, actor=actor, at=at)
+        entrypoint = "submit_joint_application" if self.describe(item).get("parts") else "submit_application"
+        return self.call(entrypoint, item, form, key, options=options, account=account, actor=actor, at=at)
 
     def act(self, number, action, actor=None, at=None, **details):
         """Do an action, by default as the officer, and return the case.

@@ -82,8 +82,9 @@ class Applicant:
     def documents(self, **options):
         return self.call("list_documents", {"draft": self.draft}, **options)
 
-    def file(self, method="submit_draft", **options):
-        return self.call(method, self.draft, account=self.account, **options)["number"]
+    def file(self, **options):
+        filed = self.call("submit_from_draft", self.draft, options=options, account=self.account)
+        return filed["case"]["number"]
 
     def upload(self, document):
         file = self.call("begin_attachment", {"draft": self.draft}, document, "scan.jpg", 3)

@@ -118,7 +118,7 @@ class Person:
         return self.city.begin(item, self.actor, **self.form)
 
     def file(self, draft=None):
-        return self.call("submit_draft", draft or self.begin(), account=self.account)
+        return self.call("submit_from_draft", draft or self.begin(), account=self.account)["case"]
 
 
 def open_pages(city, actor, accounts=None):

@@ -55,14 +55,14 @@ class FormDriver(Hall):
         return super().context(at) | {"confirmation_assurance": self.needed_assurance}
 
     def file_confirmed(self, item="online", actor=None, **answers):
-        return self.call("submit_case", item, self.example(item, **answers), confirmations=[FORM], actor=actor)[
-            "number"
-        ]
+        return self.call(
+            "submit_application", item, self.example(item, **answers), options={"confirmations": [FORM]}, actor=actor
+        )["number"]
 
     def file_uploaded(self, item, actor=None, **answers):
         draft = self.begin(item, actor, **self.example(item, **answers))
         self.upload({"draft": draft}, FORM, actor)
-        return self.call("submit_draft", draft, actor=actor)["number"]
+        return self.call("submit_from_draft", draft, actor=actor)["case"]["number"]
 
     def request_answer(self, number):
         self.act(number, "request_correction", missing=[{"field": "full_name"}])

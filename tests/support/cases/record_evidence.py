@@ -105,4 +105,4 @@ class Withdrawals(Department):
     def submit(self, draft, **answers):
         self.upload({"draft": draft}, "m-0")
         form = {"last_employer": "示例厂"} | self.call("get_draft", draft)["draft"]["form"] | answers
-        return self.call("submit_case", self.item, form, draft)["number"]
+        return self.call("submit_application", self.item, form, draft)["number"]

@@ -46,7 +46,7 @@ class FakeDraft:
     @property
     def answers(self) -> dict[str, Any]:
         read = {"cases.get_item": self.item, "cases.get_draft": self.read}
-        filed = {"cases.submit_draft": CASE, "cases.submit_joint_draft": CASE}
+        filed = {"cases.submit_from_draft": {"is_joint": "parts" in self.item, "case": CASE}}
         begun = {"cases.begin_draft": self.begin}
         return read | filed | begun | {"cases.save_draft": self.save}
 

@@ -29,7 +29,12 @@ def serving(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     session = {"client": "hall", "access_token": of_clerk, "name": "王芳", **SESSION_DEFAULTS}
     visit = {"access_token": of_person, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
     known = {"identity.get_web_session": session, "identity.get_visit": visit, "identity.end_visit": None}
-    filed = {"cases.get_counter": [], "cases.submit_case": CASE, "cases.act_on_case": CASE, "cases.get_case_file": FILE}
+    filed = {
+        "cases.get_counter": [],
+        "cases.submit_application": CASE,
+        "cases.act_on_case": CASE,
+        "cases.get_case_file": FILE,
+    }
     rpc = FakeRpc({**known, **filed, "cases.get_item": ITEM, **answers})
     client = make_gateway_client(rpc)
     client.cookies.set("onehall_hall", "s-1")

@@ -281,7 +281,9 @@ class FakeRpc(Calls):
     async def send(self, call: Call) -> Any:
         parameters_of(call.name).bind(None, *call.args, **call.kwargs)
         # for a service, an argument that is `None` or `False` is the same as one that is not given
-        given = {argument: value for argument, value in call.kwargs.items() if value not in (None, False)}
+        named = dict(call.kwargs)
+        named |= named.pop("options", {})
+        given = {argument: value for argument, value in named.items() if value not in (None, False)}
         args = (*call.args, given) if given else call.args
         require_read_only(call.method, args)
         self.calls.append((call.name, args, call.actor))
@@ -303,7 +305,8 @@ class FakeRpc(Calls):
         return self.reachable
 
     def of(self, name: str) -> list[tuple[Any, ...]]:
-        """Return the arguments of every call of the method `name`. Arguments that are given by name come last."""
+        """Return the arguments of every call of the method `name`. Arguments that are given by name come last, in one
+        dictionary with the options of a filing."""
         return [args for called, args, _ in self.calls if called == name]
 
 

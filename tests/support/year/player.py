@@ -180,7 +180,7 @@ class _PlayedCase:
         for number, name in enumerate(self.case.service.documents):
             if not (self.case.is_verified and name == record.ID_CARD):
                 self.cases.upload({"draft": draft}, f"m-{number}", self.applicant)
-        filed = self.cases.call("submit_draft", draft, account=self.person.account, actor=self.applicant)
+        filed = self.cases.call("submit_from_draft", draft, account=self.person.account, actor=self.applicant)["case"]
         self.number = filed["number"]
 
     def _act(self, action):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import uuid
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -12,6 +12,7 @@ from typing import Any
 from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.domain.filing_options import FilingOptions
 from chassis.domain.responses.drafts import DraftView, SavedDraft
 from chassis.messaging import outbox
 from onehall.contracts import access
@@ -247,47 +248,49 @@ def require_draft(tx: Transaction, draft_id: str) -> Draft:
     return draft
 
 
-def lock_application(
-    tx: Transaction,
-    draft_id: str,
-    *,
-    revision: int | None,
-    declarations: object,
-    consents: Sequence[str] | None,
-    seen: Sequence[str],
-    sent_for_whom: object = None,
-) -> Application | None:
+def lock_application(tx: Transaction, draft_id: str, options: FilingOptions) -> Application | None:
     """Lock a draft to file it, and return it as an application with the answers that the form still asks for.
 
-    Return None if the draft was filed, was deleted or never existed. `revision` is the one that the applicant has
-    checked. Raise `DraftChanged` if there is a newer one.
+    Return None if the draft was filed, was deleted or never existed. Raise `DraftChanged` if it is newer than the
+    revision that the applicant has checked.
     """
     draft = lock_draft(tx, draft_id)
     if draft is None:
         return None
+    revision = options.get("revision")
     if revision is not None and revision != draft.revision:
         raise DraftChanged(draft.id, draft.revision)
+    if revision is None and options.get("confirmations"):
+        # somebody else may have changed the draft since it was read
+        raise InvalidInput([validation.field_error("/revision", "required", True)])
     draft = member_answers.prefill(tx, draft, tx.account)
     item = tx.item(draft.item, draft.item_version)
-    answers = validation.only_asked(draft.form, item.validator)
-    return Application(
-        item=draft.item,
-        form=answers,
-        idempotency_key=draft.id,
-        item_version=draft.item_version,
-        consents=consents or None,
-        declarations=declarations,
+    sent = Application.of(draft.item, validation.only_asked(draft.form, item.validator), draft.id, options)
+    return replace(
+        sent,
         draft=draft.id,
-        seen=seen,
-        for_whom=sent_for_whom or for_whom.to_request(tx, item, draft),
+        item_version=draft.item_version,
+        documents=None,
+        consents=sent.consents or None,
+        for_whom=sent.for_whom or for_whom.to_request(tx, item, draft),
     )
 
 
-def require_revision(session: Session, draft: str, applicant: str, revision: int) -> None:
-    """Lock the draft for this transaction. Raise `DraftChanged` if it is newer than `revision`."""
-    current = store.lock_revision(session, draft, applicant)
-    if current not in (None, revision):
-        raise DraftChanged(draft, current)
+def reserve_for_filing(session: Session, key: str | None, applicant: str, revision: int | None) -> str | None:
+    """Return the idempotency key of a form as the id of a draft, or None if it cannot be one.
+
+    A page may save its answers in a draft, and then file them as a form with the draft's id as the key. Until the end
+    of the transaction, a late save cannot create this draft. Raise `DraftChanged` if it is newer than `revision`.
+    """
+    draft = draft_access.parse_id(key)
+    if draft is None:
+        return None
+    draft_access.block_creation(session, draft)
+    if revision is not None:
+        current = store.lock_revision(session, draft, applicant)
+        if current not in (None, revision):
+            raise DraftChanged(draft, current)
+    return draft
 
 
 def hold_draft(session: Session, key: str | None, applicant: str) -> str | None:

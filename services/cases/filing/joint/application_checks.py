@@ -39,7 +39,6 @@ class JointFiling(Filing):
     for parts that have to wait for another part.
     """
 
-    answers: dict[str, Any]
     parts: tuple[PendingPart, ...]
     description: dict[str, Any]
     """The documents that the applicant hands in for all parts together."""

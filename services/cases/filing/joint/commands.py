@@ -2,21 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import Any, Final
 
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, joint_case_file
-from services.cases.core import draft_access, handler_id_masking
+from services.cases.core import handler_id_masking
 from services.cases.core.form_versions import store as form_versions
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part, Progress
 from services.cases.core.transaction import Transaction
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.filing.application_payload import Application
-from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.idempotency import await_replication, is_repeat, joint_case_filed_with, require_key
-from services.cases.filing.joint import application_checks
 from services.cases.filing.joint.application_checks import JointFiling
 from services.cases.filing.joint.submission import submit
 from services.cases.rules import online_forms, validation
@@ -42,43 +39,13 @@ def find_filed(tx: Transaction, application: Application) -> dict[str, Any] | No
     This also works if the application would be refused today because its item has changed.
     """
     found = joint_case_filed_with(tx, require_key(application.idempotency_key))
-    return _filed_before(tx, found[0]) if found and is_repeat(tx, application, *found) else None
+    return confirm_filed(tx, found[0]) if found and is_repeat(tx, application, *found) else None
 
 
-def _filed_before(tx: Transaction, joint: JointCase) -> dict[str, Any]:
+def confirm_filed(tx: Transaction, joint: JointCase) -> dict[str, Any]:
+    """Return the response to a repeated filing of this joint case."""
     await_replication(tx, joint)
     return joint_case_file.whole_view(tx, joint)
-
-
-def submit_joint_draft(
-    tx: Transaction,
-    draft_id: str,
-    *,
-    declarations: object = None,
-    consents: Sequence[str] | None = None,
-    seen: Sequence[str] = (),
-    revision: int | None = None,
-    is_whole: bool = True,
-    for_whom: object = None,
-) -> dict[str, Any]:
-    """File the draft of a joint item as it is and delete it. If it was filed already, return its joint case.
-
-    `revision` is the one that the applicant has checked. Raise `DraftChanged` if there is a newer one. `seen` are the
-    documents whose originals the clerk at the counter has seen.
-    """
-    key = draft_access.require_id(draft_id)
-    application = drafts.lock_application(
-        tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen, sent_for_whom=for_whom
-    )
-    if application is None:
-        found = joint_case_filed_with(tx, key)
-        if found is None:
-            raise NotFound("draft", draft_id)
-        return _filed_before(tx, found[0])
-    begun = tx.open_item(application.item, application.item_version)
-    return submit_joint_case(
-        tx, application_checks.prepare(tx.catalogue, tx.actor, application, tx.places, begun), is_whole=is_whole
-    )
 
 
 def act_on_joint_case(tx: Transaction, number: str, action: str, *, part: str | None, form: object) -> dict[str, Any]:

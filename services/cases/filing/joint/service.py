@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.domain.filing_options import FilingOptions
 from chassis.runtime.rpc import rpc
 from onehall.contracts.errors import InvalidInput, ItemVersionOutdated
 from services.cases.casework import joint_case_file
@@ -14,26 +15,18 @@ from services.cases.filing.joint import application_checks, commands
 
 class JointEntrypoints(CasesBase):
     @rpc
-    def submit_joint_case(
+    def submit_joint_application(
         self,
         item: str,
         form: dict[str, Any],
         idempotency_key: str | None = None,
-        item_version: int | None = None,
-        documents: list[str] | None = None,
-        consents: list[str] | None = None,
-        declarations: list[str] | None = None,
+        *,
+        options: FilingOptions | None = None,
         account: dict[str, Any] | None = None,
-        for_whom: dict[str, Any] | None = None,
     ) -> dict[str, Any]:
-        """File a joint case.
-
-        `account` is the response of `identity.get_known_facts` for the applicant.
-        """
-        application = Application(
-            item, form, idempotency_key, item_version, documents, consents, declarations, for_whom=for_whom
-        )
-        begun = self._open_item(item, item_version)
+        """File a form as a joint case. `account` is the response of `identity.get_known_facts` for the applicant."""
+        application = Application.of(item, form, idempotency_key, options or {}).without_own_choices()
+        begun = self._open_item(item, application.item_version)
         try:
             joint_filing = application_checks.prepare(self.catalogue, self.actor, application, self.places, begun)
         except (InvalidInput, ItemVersionOutdated):
@@ -43,30 +36,8 @@ class JointEntrypoints(CasesBase):
                     raise
                 return joint_case_file.with_documents(tx, before)
         with self.transaction(account=account) as tx:
-            filed = commands.submit_joint_case(tx, joint_filing, is_whole=documents is not None)
+            filed = commands.submit_joint_case(tx, joint_filing, is_whole=application.documents is not None)
             return joint_case_file.with_documents(tx, filed)
-
-    @rpc
-    def submit_joint_draft(
-        self,
-        id: str,  # noqa: A002
-        declarations: list[str] | None = None,
-        consents: list[str] | None = None,
-        revision: int | None = None,
-        is_whole: bool = True,
-        seen: list[str] | None = None,
-        account: dict[str, Any] | None = None,
-        for_whom: dict[str, Any] | None = None,
-    ) -> dict[str, Any]:
-        kwargs: dict[str, Any] = {
-            "declarations": declarations,
-            "consents": consents,
-            "revision": revision,
-            "is_whole": is_whole,
-            "for_whom": for_whom,
-        }
-        with self.transaction(account=account) as tx:
-            return commands.submit_joint_draft(tx, id, **kwargs, seen=seen or ())
 
     list_joint_cases = rpc_in_transaction(joint_case_file.list_joint_cases)
 

@@ -8,7 +8,6 @@ from dataclasses import replace
 
 from onehall.contracts.questions import conditional_documents
 from services.cases.casework import dependent_parts
-from services.cases.core.holdings.subject import Subject
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part
 from services.cases.core.parties import stated_company
@@ -20,11 +19,10 @@ from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.domain import Source
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.evidence.unusable_consents import LATER_PART, NOT_FETCHED, find_unused
-from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.for_whom.question import add_implied
 from services.cases.documents.prefilling import commands as prefilling
-from services.cases.documents.prefilling.card_waivers import CardWaivers, find_waivers
-from services.cases.documents.results import payee
+from services.cases.documents.prefilling.card_waivers import CardWaivers
+from services.cases.filing import circumstances
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
 from services.cases.filing.idempotency import await_replication, require_repeat
@@ -59,17 +57,14 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
         return before
     joint = replace(joint, number=number)
     filing = replace(filing, for_whom=add_implied(tx, item, filing.for_whom))
-    for_whom_answer.require_fitting(tx, item, filing.applicant, filing.answers, filing.for_whom)
-    payee.require_may_file(tx, item, filing.answers, filing.for_whom)
+    circumstances.require_beneficiary(tx, filing)
     record_filer(tx, number, item, filing.answers)
-    if filing.partner is None:
-        waivers = find_waivers(tx, Subject(item, filing.answers, filing.for_whom))
-        filing = replace(filing, is_identified=waivers.is_identified, is_by_representative=waivers.is_by_representative)
+    filing = circumstances.add_card_waivers(tx, filing)
     ready = domain.ready(store.load_parts(tx.session, number))
     unused = _unusable_consents(tx, filing, ready, draft) if filing.consents or draft else {}
     begun = _begin_parts(tx, filing, joint, ready, unused)
     prefilling.save_joint_mismatches(tx, number, item, filing.answers)
-    new = NewApplication(filing, filing.description, filing.answers, draft, begun, number)
+    new = NewApplication(filing, filing.description, draft, begun, number)
     new.attach_files(tx)
     if filing.declarations:
         joint_declarations.declare(tx, joint, filing.declarations, filing.by)

@@ -35,7 +35,9 @@ class Office(Driver):
             "verification": {"method": "counter", "at": "2026-01-05T02:00:00+00:00"},
         }
         form = self.example(**own | answers)
-        number = self.call("submit_case", self.item, form, None, account=account, for_whom=for_whom)["number"]
+        number = self.call(
+            "submit_application", self.item, form, None, options={"for_whom": for_whom}, account=account
+        )["number"]
         if has_photo:
             self.upload({"number": number}, "photo", name="me.jpg", media_type="image/jpeg")
         return number

@@ -51,7 +51,9 @@ def office(cases_database):
 
 
 def file(office, item, for_whom=None, **answers):
-    return office.call("submit_case", item, office.form | answers, None, for_whom=for_whom)["number"]
+    return office.call("submit_application", item, office.form | answers, None, options={"for_whom": for_whom})[
+        "number"
+    ]
 
 
 def approve(office, number, action="accept_and_approve", granted=None, **edits):

@@ -100,7 +100,7 @@ def test_a_requested_optional_field_becomes_required(desk):
         and name not in CATALOGUE.get("elderly-card").description["form"]["required"]
         and "x-show-if" not in field
     )
-    number = desk.call("submit_case", "elderly-card", {k: v for k, v in EXAMPLE.items() if k != optional}, None)[
+    number = desk.call("submit_application", "elderly-card", {k: v for k, v in EXAMPLE.items() if k != optional}, None)[
         "number"
     ]
     desk.ask(number, {"field": optional})

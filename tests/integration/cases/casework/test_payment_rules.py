@@ -48,7 +48,9 @@ ITEMS = [
 class PayingOffice(Office):
     def claim(self, item, for_whom=SELF, **answers):
         form = self.form | answers
-        return self.call("submit_case", item, form, None, for_whom=for_whom, account=self.account)["number"]
+        return self.call("submit_application", item, form, None, options={"for_whom": for_whom}, account=self.account)[
+            "number"
+        ]
 
     def pay(self, number, months=(), action="accept_and_approve"):
         """Approve as an officer. Return the warnings that had to be confirmed."""

@@ -86,7 +86,7 @@ class Town(LiveDriver):
     def file_case(self, item):
         citizen = Actor(str(uuid.uuid4()), "web", acr=2)
         form = {"full_name": "王芳", "id_number": "11010519491231002X", "telephone": "13800138000"}
-        return self.call("submit_case", item, form, actor=citizen)["number"]
+        return self.call("submit_application", item, form, actor=citizen)["number"]
 
     def worklist(self, department):
         work = self.call("list_work", None, None, 20, None, actor=officer(department))

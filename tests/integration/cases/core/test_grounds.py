@@ -139,7 +139,7 @@ class Miner:
         return self.city.call(method, *arguments, actor=self.actor, **options)
 
     def file(self, item, **answers):
-        return self.call("submit_case", item, self.form | answers, account=self.account)["number"]
+        return self.call("submit_application", item, self.form | answers, account=self.account)["number"]
 
 
 @pytest.fixture(scope="module")
@@ -284,7 +284,7 @@ def test_a_statement_is_not_shared_as_evidence(city, is_recorded):
     draft = city.begin("quarry-blast", ann.actor, **ann.form)
     (document,) = ann.call("list_documents", {"draft": draft})["missing"]
     ann.call("choose_documents", draft, {document: None}, ann.account)
-    case = ann.call("submit_draft", draft, account=ann.account)
+    case = ann.call("submit_from_draft", draft, account=ann.account)["case"]
     (evidence,) = city.read_case(case["number"])["evidence"]
     assert evidence["fields"]["full_name"] == "陈大山"
     assert not evidence["fields"].keys() & ANSWERS.keys()
@@ -299,7 +299,7 @@ def test_a_statement_that_release_0_6_has_copied_into_a_draft_proves_nothing(cit
     with monkeypatch.context() as release_0_6:
         release_0_6.setattr(value_grounds, "select_grounded", lambda issued: dict(issued.content.fields))
         ann.call("choose_documents", draft, {document: None}, ann.account)
-    case = ann.call("submit_draft", draft, account=ann.account)
+    case = ann.call("submit_from_draft", draft, account=ann.account)["case"]
     assert list_sources(city, case["number"])["registered_address"] == "statement"
 
 

@@ -140,7 +140,7 @@ class Person:
 
     def file(self, item, **answers):
         form = {"full_name": "陈大山", "id_number": self.number} | answers
-        return self.city.call("submit_case", item, form, account=self.account, actor=self.actor)["number"]
+        return self.city.call("submit_application", item, form, account=self.account, actor=self.actor)["number"]
 
 
 @pytest.fixture(scope="module")
@@ -671,9 +671,9 @@ def test_no_payment_is_automatic_without_its_person_or_into_a_strangers_account(
     ann = Person(city)
     form = {"full_name": "陈大山", "id_number": ann.number}
     for_whom = {"relation": "self", "account": {"number": "6222020200112233446", "holder": "王秀英"}}
-    number = city.call("submit_case", "instant", form, for_whom=for_whom, account=ann.account, actor=ann.actor)[
-        "number"
-    ]
+    number = city.call(
+        "submit_application", "instant", form, options={"for_whom": for_whom}, account=ann.account, actor=ann.actor
+    )["number"]
     assert city.reasons(number) == ["warning"]
     assert city.approve(number) == ["other-person"]
 

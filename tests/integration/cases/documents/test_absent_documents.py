@@ -38,7 +38,7 @@ class AbsenceDriver(LiveDriver):
     def file_without(self, item, actor=ANN):
         draft, document = self.begin_with_example(item, actor)
         self.call("save_absent_documents", draft, {document: REASON}, actor=actor)
-        return self.call("submit_draft", draft, actor=actor)["number"], document
+        return self.call("submit_from_draft", draft, actor=actor)["case"]["number"], document
 
     def count_documents(self, smallest=1):
         self.sql("UPDATE outbox SET position = id WHERE position IS NULL")
@@ -66,7 +66,7 @@ def test_a_reason_replaces_the_file_until_it_is_taken_back(city):
     assert city.call("list_own_drafts", actor=ANN)[0]["absent_documents"] == {document: REASON}
     assert "我没有这份材料" in press({"_remove_absence": document})
     with pytest.raises(InvalidInput, match=document):
-        city.call("submit_draft", draft, actor=ANN)
+        city.call("submit_from_draft", draft, actor=ANN)
 
 
 def test_a_reason_is_taken_only_from_the_owner_and_where_necessity_was_guessed(city):
@@ -116,7 +116,7 @@ def test_each_part_of_a_bundle_gets_its_own_reasons(city, tmp_path):
     draft, _ = city.begin_with_example("home")
     codes = city.call("get_draft", draft, actor=ANN)["documents"]["may_be_absent"]
     city.call("save_absent_documents", draft, dict(zip(codes, ("未婚", "无业"), strict=True)), actor=ANN)
-    joint = city.call("submit_joint_draft", draft, actor=ANN)
+    joint = city.call("submit_from_draft", draft, actor=ANN)["case"]
     assert city.call("list_documents", {"joint": joint["number"]}, actor=ANN)["missing"] == []
     parts = [city.call("list_documents", {"number": part["number"]}, actor=OFFICER) for part in joint["parts"]]
     assert [list(part["absent"].values()) for part in parts] == [["未婚"], ["无业"]]

@@ -35,7 +35,6 @@ from services.cases.core import encryption
 from services.cases.documents.attachments import commands, domain
 from services.cases.documents.evidence import applicant_decisions, consent
 from services.cases.documents.evidence import commands as evidence
-from services.cases.filing import submission
 from services.cases.filing.drafts import commands as drafts
 from tests.support.cases.attachments import (
     BYTES,
@@ -47,6 +46,7 @@ from tests.support.cases.attachments import (
     hall,
     with_documents,
 )
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.driver import OFFICER
 from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
@@ -339,15 +339,15 @@ def test_a_virus_found_later_is_reported_and_the_content_is_deleted(hall):
 def test_filing_takes_the_files_along_and_asks_for_those_that_lack(hall):
     draft = hall.begin(**EXAMPLE)
     with pytest.raises(InvalidInput) as refused:
-        hall.call("submit_draft", draft)
+        hall.call("submit_from_draft", draft)
     # the photograph may follow after a provisional acceptance, and the applicant need not bring documents that
     # departments have
     assert [each["pointer"] for each in refused.value.faults] == ["/documents/identity"]
     hall.send(PDF, f"drafts/{draft}")
-    number = hall.call("submit_draft", draft)["number"]
+    number = hall.call("submit_from_draft", draft)["case"]["number"]
     there = hall.listed({"number": number})
     assert (len(there["asked"][0]["files"]), there["missing"], there["may_follow"]) == (1, [], ["photo"])
-    assert hall.call("submit_draft", draft)["number"] == number
+    assert hall.call("submit_from_draft", draft)["case"]["number"] == number
     with pytest.raises(ActionNotAllowed):
         hall.call("delete_attachment", there["asked"][0]["files"][0]["id"])
 
@@ -412,7 +412,7 @@ def test_files_that_come_while_their_draft_is_filed_wait_for_it(hall):
             whole = pool.submit(hall.call, "receive_part", under_way, 0, part_name(0), 9, True, outcome)
             late = pool.submit(hall.call, "begin_attachment", {"draft": draft}, "identity", "c.pdf", 9)
             wait_until("both wait", lambda: session.execute(waiting).scalar_one() == 2)
-            case = submission.submit_draft(transaction(session, hall.citizen, catalogue=CATALOGUE, now=hall.now), draft)
+            case = submit_draft(transaction(session, hall.citizen, catalogue=CATALOGUE, now=hall.now), draft)
         assert whole.result()["status"] == "clean"
         with pytest.raises(NotFound):
             late.result()
@@ -501,7 +501,7 @@ def test_a_draft_and_its_files_stay_when_another_item_is_filed_with_its_key(hall
     example = CATALOGUE.get(other).description["example"]
     # the clerk has seen the documents, so no files are needed at the counter
     agent = replace(hall.citizen, act="bob", mandate=Mandate(item=other), acr=3, channel="hall")
-    number = hall.call("submit_case", other, example, draft, actor=agent)["number"]
+    number = hall.call("submit_application", other, example, draft, actor=agent)["number"]
     assert hall.listed({"draft": draft})["asked"][0]["files"][0]["id"] == file
     with pytest.raises(NotFound):
         hall.call("get_attachment", file, actor=agent)
@@ -510,7 +510,7 @@ def test_a_draft_and_its_files_stay_when_another_item_is_filed_with_its_key(hall
 
 def test_filing_at_the_counter_needs_no_uploads(hall):
     clerk = replace(hall.citizen, client="hall", channel="hall", act="clerk-1")
-    assert hall.call("submit_draft", hall.begin(**EXAMPLE), actor=clerk)["number"]
+    assert hall.call("submit_from_draft", hall.begin(**EXAMPLE), actor=clerk)["case"]["number"]
 
 
 def test_a_document_follows_after_filing_while_the_case_is_open(hall):

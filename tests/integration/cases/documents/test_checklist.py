@@ -27,12 +27,12 @@ from services.cases.documents.requirements.loaders import load_for_case
 from services.cases.documents.requirements.queries import get_checklist
 from services.cases.filing.drafts.commands import begin_draft, save_draft
 from services.cases.filing.drafts.queries import get_draft, list_documents
-from services.cases.filing.submission import submit_draft
 from services.cases.hall_queue import bookings
 from services.cases.hall_queue.booking_notices import get_booking_notices
 from services.cases.hall_queue.booking_queries import get_booking
 from services.cases.lists.worklist import list_work
 from services.cases.rules.workflow.permissions import ANY_VERSION
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.transactions import opened
 from tests.support.repository import ROOT
 

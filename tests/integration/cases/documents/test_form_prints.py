@@ -73,7 +73,9 @@ def test_without_a_layout_the_answers_are_listed_above_the_statement(city):
 def test_an_application_names_the_deceased_but_not_above_a_confirmation_for_another_one(city):
     answers = city.example("application")
     father = {"relation": "deceased", "person": {"name": "王德福", "id_number": OTHER_NUMBER}}
-    number = city.call("submit_case", "application", answers, confirmations=[FORM], for_whom=father)["number"]
+    number = city.call(
+        "submit_application", "application", answers, options={"confirmations": [FORM], "for_whom": father}
+    )["number"]
     assert f"已去世的人王德福{OTHER_NUMBER}" in city.print_case(number)
 
     city.request_answer(number)

@@ -82,14 +82,14 @@ def test_nobody_files_with_neither_confirmed_answers_nor_an_upload(city):
     with pytest.raises(InvalidInput, match="/form/employer"):
         city.file_confirmed(**UNANSWERED)
     with pytest.raises(InvalidInput, match="unconfirmed"):
-        city.call("submit_case", "later", city.example(), confirmations=[])
+        city.call("submit_application", "later", city.example(), options={"confirmations": []})
 
 
 def test_a_client_from_before_the_mark_states_that_the_form_is_absent(city):
     client = replace(city.citizen, client="portal")
     draft = city.begin("online", client, **city.example(**UNANSWERED))
     city.call("save_absent_documents", draft, {FORM: "没有"}, actor=client)
-    number = city.call("submit_draft", draft, actor=client)["number"]
+    number = city.call("submit_from_draft", draft, actor=client)["case"]["number"]
     assert (list_missing(city, number), city.read_case(number)["documents"]["absent"]) == ([], {FORM: "没有"})
     city.request_answer(number)
     city.correct(number, city.example())
@@ -104,7 +104,7 @@ def test_pages_take_no_statement_of_absence_instead_of_the_tick(city):
     assert "不是人人都有" not in city.client.get("/items/online").text
     city.call("save_absent_documents", draft, {FORM: "没有"})
     with pytest.raises(InvalidInput, match="unconfirmed"):
-        city.call("submit_draft", draft, confirmations=[])
+        city.call("submit_from_draft", draft, options={"confirmations": []})
 
 
 def test_the_api_confirms_only_the_revision_of_a_draft_that_was_read(city):
@@ -173,7 +173,7 @@ def test_a_changed_answer_asks_for_the_drafts_signed_print_again(city):
     city.call("save_draft", draft, None, {"reason": "裁员"}, None)
     assert "请重新打印" in city.client.get(f"/drafts/{draft}/check").text
     with pytest.raises(InvalidInput, match=f"/documents/{FORM}"):
-        city.call("submit_draft", draft)
+        city.call("submit_from_draft", draft)
 
 
 @pytest.mark.parametrize("is_seen", [False, True])
@@ -205,7 +205,7 @@ def test_a_client_from_before_the_mark_uploads_files_and_corrects(city, item):
     assert city.listed({"draft": draft}, client)["missing"] == [FORM]
     city.upload({"draft": draft}, FORM, client)
     city.call("save_draft", draft, None, form, None, actor=client)
-    number = city.call("submit_draft", draft, actor=client)["number"]
+    number = city.call("submit_from_draft", draft, actor=client)["case"]["number"]
     city.request_answer(number)
     city.correct(number, form | {"full_name": "张薇"}, client)
     assert list_missing(city, number) == []
@@ -246,5 +246,5 @@ def test_the_officer_tells_an_outdated_print_by_its_check_code(city):
     city.call("save_draft", draft, None, {"reason": "裁员"}, None)
     current = city.call("get_draft_print", draft, FORM)["check_code"]
     city.upload({"draft": draft}, FORM)
-    (form,) = city.read_case(city.call("submit_draft", draft)["number"])["documents"]["forms"]
+    (form,) = city.read_case(city.call("submit_from_draft", draft)["case"]["number"])["documents"]["forms"]
     assert form["check_code"] == current != outdated

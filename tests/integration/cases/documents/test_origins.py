@@ -165,13 +165,13 @@ class Holder(Driver):
         self.act(issued, "approve", granted={"licence_number": "T001"})
         draft = self.change(self.prefill("stall-numbered-change", held_licence=f"{issued}-1"), **changes)["id"]
         self.upload({"draft": draft}, "form")
-        number = self.decide(self.call("submit_draft", draft)["number"])
+        number = self.decide(self.call("submit_from_draft", draft)["case"]["number"])
         ((_, content),) = self.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
         return content.fields.get("licence_number")
 
     def apply_for_change(self, licence, **changes):
         draft = self.change(self.prefill("stall-change", held_licence=licence), **changes)
-        return self.call("submit_draft", draft["id"])["number"]
+        return self.call("submit_from_draft", draft["id"])["case"]["number"]
 
     def correct(self, number, without=(), **changes):
         self.act(number, "request_correction", missing=[{"text": "请核对"}])
@@ -188,7 +188,7 @@ class Holder(Driver):
     def hand_in(self, item, name, **answers):
         draft = self.prefill(item, **answers)["id"]
         self.upload({"draft": draft}, "lease", name=name)
-        return self.call("submit_draft", draft)["number"]
+        return self.call("submit_from_draft", draft)["case"]["number"]
 
     def offered(self, item="stall-rent", **answers):
         found = self.call("list_earlier_files", {"draft": self.prefill(item, **answers)["id"]})
@@ -242,10 +242,10 @@ def test_a_draft_loses_an_account_that_was_rejected_since(holder, client, how):
     assert holder.call("get_draft", draft["id"])["draft"]["form"].keys().isdisjoint(FIRST)
     assert client.call("get_draft", draft["id"])["draft"]["form"]["bank"] == FIRST["bank"]
     with pytest.raises(InvalidInput):
-        holder.call("submit_draft", draft["id"])
+        holder.call("submit_from_draft", draft["id"])
     # the refusal may have had another reason
     holder.change(draft, **FIRST)
-    filed = holder.read_case(holder.call("submit_draft", draft["id"])["number"])
+    filed = holder.read_case(holder.call("submit_from_draft", draft["id"])["case"]["number"])
     assert filed["case"]["form"]["bank_account"] == FIRST["bank_account"]
 
 
@@ -315,7 +315,9 @@ def test_a_page_drops_the_bank_of_a_replaced_number_and_the_api_keeps_what_it_om
 @pytest.mark.parametrize("changes", [{}, {"bank_account": SECOND}, {"bank": "建设银行", "bank_account": SECOND}])
 def test_an_officer_decides_if_a_client_has_replaced_half_of_an_account(client, changes):
     client.apply("stall-refund", **FIRST)
-    number = client.call("submit_draft", client.change(client.prefill("stall-aid"), **changes)["id"])["number"]
+    number = client.call("submit_from_draft", client.change(client.prefill("stall-aid"), **changes)["id"])["case"][
+        "number"
+    ]
     assert ("mixed-account" in str(client.read_case(number, OFFICER))) == (len(changes) == 1)
 
 
@@ -354,7 +356,7 @@ def test_no_answer_changes_the_number_of_a_licence(holder, quoted):
 def test_no_answer_changes_a_number_of_a_series(holder, quoted):
     draft = holder.prefill("stall-counted-change", held_licence=holder.obtain("stall-counted"))
     holder.change(draft, quoted=quoted)
-    number = holder.decide(holder.call("submit_draft", draft["id"])["number"])
+    number = holder.decide(holder.call("submit_from_draft", draft["id"])["case"]["number"])
     ((_, content),) = holder.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
     assert content.fields.get("q1") == draft["form"]["quoted"]
 
@@ -389,7 +391,7 @@ def test_any_answer_that_changes_the_holders_number_is_a_warning(holder):
 def test_a_new_value_that_the_licence_would_not_state_is_a_warning(holder, code, own, on_blank, is_unused):
     draft = holder.prefill(f"stall-{code}", held_licence=holder.issue(), own=own, on_blank=on_blank)["id"]
     holder.upload({"draft": draft}, "form")
-    number = holder.call("submit_draft", draft)["number"]
+    number = holder.call("submit_from_draft", draft)["case"]["number"]
     with pytest.raises(InvalidInput, match="unused-answer:place") if is_unused else nullcontext():
         holder.act(number, "accept_and_approve", confirmed=["unverified", "no-change"])
 
@@ -418,7 +420,7 @@ def test_no_empty_answer_removes_what_the_office_has_granted(holder):
     holder.act(issued, "accept_and_approve", granted=granted)
     draft = holder.prefill("stall-limited-change", held_licence=f"{issued}-1")
     holder.change(draft, quoted=None, scope=None, reason="搬迁")
-    number = holder.decide(holder.call("submit_draft", draft["id"])["number"])
+    number = holder.decide(holder.call("submit_from_draft", draft["id"])["case"]["number"])
     ((_, content),) = holder.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
     assert content.fields.items() >= granted.items()
 
@@ -427,7 +429,7 @@ def test_no_empty_answer_removes_what_the_office_has_granted(holder):
 def test_a_licence_states_the_new_place_of_its_blank(holder, code, own):
     draft = holder.prefill(f"stall-{code}", held_licence=holder.issue(), own=own, on_blank="南街")["id"]
     holder.upload({"draft": draft}, "form")
-    assert holder.approved(holder.call("submit_draft", draft)["number"])[0] == "南街"
+    assert holder.approved(holder.call("submit_from_draft", draft)["case"]["number"])[0] == "南街"
 
 
 @pytest.mark.parametrize("code", PLACE_TITLES)
@@ -459,7 +461,7 @@ def test_a_form_about_a_relative_loses_birth_date_and_address_of_the_account(hol
 def test_origins_last_through_filing_and_corrections(holder):
     holder.apply("stall-refund", **FIRST)
     draft = holder.change(holder.prefill("stall-refund"), address="南街9号院")
-    number = holder.call("submit_draft", draft["id"])["number"]
+    number = holder.call("submit_from_draft", draft["id"])["case"]["number"]
 
     def states():
         origins = holder.read_case(number)["origins"]
@@ -582,7 +584,7 @@ def test_the_payee_is_in_the_form_or_beside_it(client):
     assert load_payee(client, say_for_whom(client, number, "self", account=account)).account == account
     assert not load_payee(client, client.apply("stall-refund", **FIRST)).is_half_replaced
     draft = client.change(client.prefill("stall-refund"), bank_account=SECOND)
-    payee = load_payee(client, client.call("submit_draft", draft["id"])["number"])
+    payee = load_payee(client, client.call("submit_from_draft", draft["id"])["case"]["number"])
     assert (payee.account, payee.is_half_replaced) == (BankAccount(SECOND, bank=FIRST["bank"]), True)
 
 
@@ -592,7 +594,7 @@ def test_an_account_that_a_clerk_has_typed_is_not_said_to_be_the_applicants_entr
 
     def file(typist):
         draft = typist.change(holder.prefill("stall-fare"), forWhom="self", bank_account=f"{uuid.uuid4().int}"[:19])
-        return holder.call("submit_draft", draft["id"])["number"]
+        return holder.call("submit_from_draft", draft["id"])["case"]["number"]
 
     own = file(holder)
     assert [load_payee(holder, number).entered_by for number in (own, file(clerk))] == ["self", None]

@@ -12,12 +12,12 @@ from onehall.contracts.errors import NotPermitted
 from services.cases.casework import case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.prefilling.queries import get_known_answers
-from services.cases.filing import submission
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import queries as draft_queries
 from services.cases.filing.joint import application_checks
 from services.cases.filing.joint import commands as joint_commands
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.driver import CLERK, OFFICER, Driver
 
 CATALOGUE = shipped()
@@ -132,7 +132,7 @@ def test_the_officer_sees_where_a_form_differs_from_the_account(citizen):
     assert citizen.differing(citizen.file(actor=by_clerk, **changed)) == ["full_name", "telephone"]
     # a draft at the counter needs no files, because the clerk has the documents
     draft = citizen.do(drafts.begin_draft, str(uuid.uuid4()), ITEM, ACCOUNT, EXAMPLE | changed)["id"]
-    filed = citizen.do(submission.submit_draft, draft, actor=by_clerk)["number"]
+    filed = citizen.do(submit_draft, draft, actor=by_clerk)["number"]
     assert citizen.differing(filed) == ["full_name", "telephone"]
 
 

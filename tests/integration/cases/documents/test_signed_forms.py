@@ -81,7 +81,7 @@ def test_colleagues_share_a_clients_blank_but_not_the_print_of_a_case(city):
     draft = city.begin("anybody", first, **city.example("anybody", **UNANSWERED))
     city.upload({"draft": draft}, FORM, first)
     assert city.listed({"draft": draft}, second)["missing"] == []
-    blank = city.upload({"number": city.call("submit_draft", draft, actor=first)["number"]}, FORM, first)
+    blank = city.upload({"number": city.call("submit_from_draft", draft, actor=first)["case"]["number"]}, FORM, first)
     assert city.call("get_attachment", blank, actor=second)
     printed = city.upload({"number": city.file_confirmed("anybody", first)}, FORM, first)
     with pytest.raises(NotFound):
@@ -214,7 +214,7 @@ def test_an_optional_number_on_an_upload_counts_unless_a_required_one_was_typed(
 def test_an_optional_form_is_unread_only_if_it_was_handed_in(city):
     portal = replace(city.citizen, client="portal")
     draft = city.begin("optional-form", portal, **city.example("optional-form", **UNANSWERED))
-    without = city.call("submit_draft", draft, actor=portal)["number"]
+    without = city.call("submit_from_draft", draft, actor=portal)["case"]["number"]
     assert city.act(without, "accept_and_approve", confirmed=["unverified"])["status"] == "closed"
     with pytest.raises(InvalidInput, match="unread-form"):
         city.act(city.file_uploaded("optional-form", portal, **UNANSWERED), "accept_and_approve", confirmed=[])
@@ -255,16 +255,21 @@ def test_a_drafts_print_is_filed_only_with_the_drafts_answers(city, is_named):
     client = replace(city.citizen, client="portal")
     draft = city.begin("signed", client, **city.example())
     file = city.upload({"draft": draft}, FORM, client)
-    source = {"documents": [file]} if is_named else {"idempotency_key": draft}
+    source = {"options": {"documents": [file]}} if is_named else {"idempotency_key": draft}
     with pytest.raises(InvalidInput, match="/documents/"):
-        city.call("submit_case", "signed", city.example(reason="裁员"), actor=client, **source)
-    assert city.list_missing(city.call("submit_case", "signed", city.example(), actor=client, **source)["number"]) == []
+        city.call("submit_application", "signed", city.example(reason="裁员"), actor=client, **source)
+    assert (
+        city.list_missing(city.call("submit_application", "signed", city.example(), actor=client, **source)["number"])
+        == []
+    )
 
 
 def test_an_uploaded_blank_is_filed_from_a_draft_with_other_answers(city):
     client = replace(city.citizen, client="portal")
     file = city.upload({"draft": city.begin("signed", client, full_name="张伟")}, FORM, client)
-    filed = city.call("submit_case", "signed", city.example(**UNANSWERED), documents=[file], actor=client)
+    filed = city.call(
+        "submit_application", "signed", city.example(**UNANSWERED), options={"documents": [file]}, actor=client
+    )
     assert city.list_missing(filed["number"]) == []
 
 

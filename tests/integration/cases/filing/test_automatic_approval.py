@@ -129,7 +129,7 @@ class Applicant:
         return draft
 
     def submit(self, draft, **options):
-        return self.call("submit_draft", draft, account=self.account, **options)
+        return self.call("submit_from_draft", draft, account=self.account, options=options)["case"]
 
     def file(self, item, *uploads, **answers):
         return self.submit(self.begin(item, *uploads, **answers))
@@ -402,7 +402,7 @@ def test_a_supervisor_stops_it_with_one_press_and_lists_its_cases(city):
 def test_an_automatic_filing_stays_within_its_budget(city):
     ann = Applicant(city)
     with counting(city.database) as statements:
-        case = ann.call("submit_case", "plain", ann.form, account=ann.account)
+        case = ann.call("submit_application", "plain", ann.form, account=ann.account)
     assert case["is_automatic"]
     assert len(statements) <= 43, statements
 

@@ -186,10 +186,10 @@ def test_the_api_passes_the_wish_on(city, route):
 
 def test_a_repeated_filing_cannot_add_the_wish_unnoticed(city):
     ann = Person(city)
-    file = partial(city.call, "submit_case", "record", ann.form, "key", account=ann.account, actor=ann.actor)
+    file = partial(city.call, "submit_application", "record", ann.form, "key", account=ann.account, actor=ann.actor)
     assert file()["is_automatic"]
     with pytest.raises(IdempotencyKeyReused):
-        file(wants_officer=True)
+        file(options={"wants_officer": True})
 
 
 def test_an_offer_asks_what_is_missing_and_is_confirmed_on_its_own_page(city):
@@ -259,7 +259,7 @@ def test_a_draft_from_before_a_new_meaning_goes_to_an_officer_too(city):
     draft = ann.begin("begun", card=CARD)
     city.publish(subsidy("begun", result=RESULT | {"asks": {"amount": AMOUNT | {"title": "每月补贴"}}}))
     later = City(city.database)
-    case = later.call("submit_draft", draft, account=ann.account, actor=ann.actor)
+    case = later.call("submit_from_draft", draft, account=ann.account, actor=ann.actor)["case"]
     assert later.reasons(case["number"]) == ["offer-outdated"]
 
 
@@ -281,7 +281,7 @@ def test_a_bank_card_that_somebody_else_has_entered_is_marked(city, author, is_f
         actor = replace(actor, mandate=Mandate(item=item))
     draft = ann.begin(item, actor, card=CARD)
     if is_filed:
-        city.call("submit_draft", draft, account=ann.account, actor=actor)
+        city.call("submit_from_draft", draft, account=ann.account, actor=actor)
     page = ann.read("/offers")
     assert CARD in page
     assert (FOREIGN in page) == bool(author)

@@ -271,7 +271,7 @@ def test_the_holder_of_several_certificates_chooses_a_valid_one(city):
     ann = Applicant(city, "blasting")
     held = []
     for name in ("陈大山", "陈大山", "陈老汉"):
-        number = ann.call("submit_case", "mine", ann.form | {"full_name": name}, account=ann.account)["number"]
+        number = ann.call("submit_application", "mine", ann.form | {"full_name": name}, account=ann.account)["number"]
         for action in ("accept", "approve"):
             city.replica.call("act_on_case", number, action, actor=OFFICER)
         held.append(f"{number}-1")
@@ -310,7 +310,7 @@ def test_each_part_of_a_bundle_gets_its_documents(city, tmp_path):
     ann = Applicant(city, "both")
     ann.choose(dict.fromkeys(ann.documents()["missing"]))
     city.ask_library()
-    parts = ann.call("get_joint_case", ann.file("submit_joint_draft"))["parts"]
+    parts = ann.call("get_joint_case", ann.file())["parts"]
     assert [ann.statuses(part["number"]) for part in parts] == [["used"], ["used", "used"]]
 
     ann.call("object_to_evidence", {"number": parts[0]["number"]}, "m-0", [], "卡号不对")

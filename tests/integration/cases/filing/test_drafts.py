@@ -34,8 +34,8 @@ from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import device_handover, queries
 from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, TTL
-from services.cases.filing.joint import commands as joint_commands
 from services.cases.rules.workflow.correction_history import documents_seen
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.transactions import opened, transaction
 from tests.support.servers.processes import SLOW, wait_until
 
@@ -94,7 +94,7 @@ class DraftUser:
         return self._do(drafts.delete_draft, draft)
 
     def file(self, draft):
-        return self._do(submission.submit_draft, draft)
+        return self._do(submit_draft, draft)
 
     def file_form(self, draft, form, version=None, **read):
         filing = application_checks.prepare_filing(
@@ -283,7 +283,7 @@ def test_a_draft_and_its_form_filed_concurrently_make_one_case(alice):
             drafts.lock_draft(transaction(session, at_counter.actor), draft)
             second = other.submit(at_counter.file_form, draft, EXAMPLE)
             wait_until("the other waits", is_waiting)
-            filed = submission.submit_draft(
+            filed = submit_draft(
                 transaction(session, at_counter.actor, catalogue=alice.catalogue, now=alice.now), draft
             )
         assert second.result()["number"] == filed["number"]
@@ -331,13 +331,13 @@ def test_a_draft_changed_since_the_reviewed_revision_is_not_filed(alice):
     draft = alice.begin(**EXAMPLE)
     alice.save(draft, 1, emergency_contact="李明华")
     with pytest.raises(DraftChanged):
-        alice._do(lambda tx: submission.submit_draft(tx, draft, revision=1, is_whole=False))
-    assert alice._do(lambda tx: submission.submit_draft(tx, draft, revision=2, is_whole=False))["number"]
+        alice._do(lambda tx: submit_draft(tx, draft, revision=1, is_whole=False))
+    assert alice._do(lambda tx: submit_draft(tx, draft, revision=2, is_whole=False))["number"]
 
 
 def test_not_found_for_a_filed_draft_names_the_case_to_its_owner_only(alice, strangers):
     draft = alice.begin(**EXAMPLE)
-    number = alice._do(lambda tx: submission.submit_draft(tx, draft, is_whole=False))["number"]
+    number = alice._do(lambda tx: submit_draft(tx, draft, is_whole=False))["number"]
     for reader in (alice, *strangers):
         with pytest.raises(NotFound) as refusal:
             reader.get(draft)
@@ -349,9 +349,9 @@ def test_originals_are_seen_at_a_counter_only(alice):
     card = next(each["code"] for each in CATALOGUE.get(ITEM).description["documents"] if each["source"] == "applicant")
     for desk, seen in ((alice, card), (alice.through("hall", act="clerk-1"), "nothing")):
         with pytest.raises(InvalidInput):
-            desk._do(lambda tx, seen=seen: submission.submit_draft(tx, draft, seen=[seen]))
+            desk._do(lambda tx, seen=seen: submit_draft(tx, draft, seen=[seen]))
     clerk = alice.through("hall", act="clerk-1")
-    number = clerk._do(lambda tx: submission.submit_draft(tx, draft, seen=[card]))["number"]
+    number = clerk._do(lambda tx: submit_draft(tx, draft, seen=[card]))["number"]
     assert alice._do(lambda tx: documents_seen(cases_store.load_history(tx, number))).keys() == {card}
 
 
@@ -396,12 +396,8 @@ def reworded(item, version):
     return ServiceItem(description)
 
 
-@pytest.mark.parametrize(
-    ("code", "submit"), [(ITEM, submission.submit_draft), ("birth", joint_commands.submit_joint_draft)]
-)
-def test_rewording_an_item_does_not_outdate_a_draft_which_is_filed_under_its_version(
-    alice, cases_database, code, submit
-):
+@pytest.mark.parametrize("code", [ITEM, "birth"])
+def test_rewording_an_item_does_not_outdate_a_draft_which_is_filed_under_its_version(alice, cases_database, code):
     with cases_database.transaction() as session:
         publishing.seed(session, [each.description for each in CATALOGUE.all()], NOW)
     item = CATALOGUE.get(code)
@@ -410,7 +406,7 @@ def test_rewording_an_item_does_not_outdate_a_draft_which_is_filed_under_its_ver
     alice.catalogue = Catalogue([*others, reworded(item, item.version + 2)], 99)
     shown = alice.get(draft)
     assert (shown["is_outdated"], shown["item_version"], shown["newer"]) == (False, item.version, None)
-    assert alice._do(lambda tx: submit(tx, draft, is_whole=False))["item_version"] == item.version
+    assert alice._do(lambda tx: submit_draft(tx, draft, is_whole=False))["item_version"] == item.version
 
 
 def test_a_form_without_a_draft_is_filed_under_its_version_after_a_rewording(alice, cases_database):

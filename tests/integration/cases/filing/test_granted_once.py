@@ -79,7 +79,7 @@ class Granting(RuleBasedStateMachine):
         filer = Person(self.city) if way == "relative" else person
         actor = replace(filer.actor, **AT_COUNTER) if way == "counter" else filer.actor
         is_first = not any(case.person is person and case.item == item for case in self.cases)
-        response = self.city.call("submit_case", item, person.form, account=filer.account, actor=actor)
+        response = self.city.call("submit_application", item, person.form, account=filer.account, actor=actor)
         case = Filed(response["number"], item, person)
         if response["decision"] == "approved":
             assert way != "relative"

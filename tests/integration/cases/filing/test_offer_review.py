@@ -232,7 +232,7 @@ def test_a_persons_other_name_is_marked_but_not_revealed_in_the_review(city):
 def test_a_row_entitles_nobody_whom_a_correction_names_instead(city):
     ann, namesake = Person(city), Person(city)
     offer_list = city.offer(ann)
-    case = namesake.call("submit_case", ITEM, ann.form, account=namesake.account)
+    case = namesake.call("submit_application", ITEM, ann.form, account=namesake.account)
     city.act(case["number"], "request_correction", missing=[{"field": "id_number"}])
     city.act(case["number"], "correct", namesake.actor, form=namesake.form, account=namesake.account)
     assert list_warnings(city, case) == ["not-listed"]
@@ -310,7 +310,7 @@ def test_a_confirmation_does_not_overtake_a_case_that_can_be_paid_without_a_warn
     ann = Person(city)
     city.offer(ann)
     city.offer(ann)
-    ann.call("submit_draft", ann.begin(), account=ann.account, wants_officer=True)
+    ann.call("submit_from_draft", ann.begin(), options={"wants_officer": True}, account=ann.account)
     assert city.case_file(ann.file())["referral_reasons"] == ["open-case"]
 
 

@@ -29,7 +29,9 @@ def ann(city):
 
 
 def file(person, for_whom):
-    return person.call("submit_case", ITEM, person.form, None, account=person.account, for_whom=for_whom)
+    return person.call(
+        "submit_application", ITEM, person.form, None, options={"for_whom": for_whom}, account=person.account
+    )
 
 
 def correct(person, case, for_whom):

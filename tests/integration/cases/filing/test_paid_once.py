@@ -150,7 +150,7 @@ class Family(RuleBasedStateMachine):
         if way == "row":
             claim.in_row = self.humans["father"]
         form = self.make_form(claim)
-        options = {"account": user.account, "for_whom": self.make_answer(claim)}
+        named = {"account": user.account, "options": {"for_whom": self.make_answer(claim)}}
         if way == "draft" and claim.stated is None and not self.lists:
             case = self.file_after_switching(user, form)
             claim.account = None
@@ -158,12 +158,12 @@ class Family(RuleBasedStateMachine):
             case = user.file(self.city.begin(self.item, user.actor, **form))
             claim.account = None
         elif way == "unasked" and claim.stated is None:
-            case = user.call("submit_case", self.item, form, account=user.account)
+            case = user.call("submit_application", self.item, form, account=user.account)
             claim.account = None
         elif way == "bundle" and self.item == "plain" and who != "company":
-            case = user.call("submit_joint_case", "restaurant", form, **options)["parts"][0]
+            case = user.call("submit_joint_application", "restaurant", form, **named)["parts"][0]
         else:
-            case = user.call("submit_case", self.item, form, **options)
+            case = user.call("submit_application", self.item, form, **named)
         claim.number = case["number"]
         self.ledger.claims.append(claim)
         if case["decision"] == "approved":

@@ -21,12 +21,12 @@ from services.cases.documents.attachments.begin_upload import begin_attachment
 from services.cases.documents.attachments.commands import receive_part
 from services.cases.documents.attachments.queries import get_attachment
 from services.cases.documents.results.queries import get_result
-from services.cases.filing import submission
 from services.cases.filing.drafts.commands import save_draft
 from services.cases.filing.drafts.queries import get_draft, list_documents, list_drafts
 from services.cases.filing.drafts.renewal import renew_certificate
 from services.cases.lists.partner_case_status import list_missing
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.transactions import SHIPPED, opened
 
 ITEM = company_item(counts_once=[{"answers": ["holders.name", "holders.capital"]}])
@@ -63,7 +63,7 @@ class Founder:
     def file(self):
         for code in self.do(get_draft, self.draft)["documents"]["missing"]:
             self.upload(code.partition("--")[2])
-        self.number = self.do(submission.submit_draft, self.draft)["number"]
+        self.number = self.do(submit_draft, self.draft)["number"]
         self.target = {"number": self.number}
         return self
 

@@ -66,7 +66,7 @@ class Applicant(Driver):
         self.call("save_draft", draft, None, answers, None)
 
     def send(self, draft, **options):
-        return self.call("submit_draft", draft, **options)["number"]
+        return self.call("submit_from_draft", draft, options=options)["case"]["number"]
 
     def decide(self, number, action="refuse"):
         self.act(number, "accept")

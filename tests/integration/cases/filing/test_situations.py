@@ -16,10 +16,10 @@ from services.cases.documents.attachments.begin_upload import begin_attachment
 from services.cases.documents.attachments.commands import receive_part
 from services.cases.documents.attachments.store import list_handed_in
 from services.cases.documents.requirements.loaders import load_for_case
-from services.cases.filing import submission
 from services.cases.filing.drafts.commands import save_draft
 from services.cases.filing.drafts.queries import list_documents
 from tests.support.cases.company_item import company_answers, company_item
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.transactions import SHIPPED, opened
 
 ITEM = company_item()
@@ -44,7 +44,7 @@ def do(cases_database):
 @pytest.fixture
 def number(do):
     draft = do(save_draft, str(uuid.uuid4()), "company", company_answers(), 0)["id"]
-    return do(submission.submit_draft, draft, is_whole=False)["number"]
+    return do(submit_draft, draft, is_whole=False)["number"]
 
 
 def upload(do, target, *codes):
@@ -73,11 +73,11 @@ def request(do, number, **missing):
 
 def test_only_what_applies_is_demanded_and_filed(do):
     draft = do(save_draft, str(uuid.uuid4()), "company", company_answers(situation="change"), 0)["id"]
-    assert refused(do, submission.submit_draft, draft) == [f"/documents/{code}" for code in ("old-licence", *IDS)]
+    assert refused(do, submit_draft, draft) == [f"/documents/{code}" for code in ("old-licence", *IDS)]
     assert do(list_documents, {"draft": draft})["missing"] == ["old-licence", *IDS]
     upload(do, {"draft": draft}, "old-licence", *IDS)
     do(save_draft, draft, None, {"situation": "new", "holders-p1": None}, 1)
-    number = do(submission.submit_draft, draft)["number"]
+    number = do(submit_draft, draft)["number"]
     assert do(lambda tx: list_handed_in(tx.session, number)) == {IDS[0]}
     for code in ("holder-id", IDS[1], "charter--k3"):
         assert refused(upload, do, {"number": number}, code) == ["/document"]

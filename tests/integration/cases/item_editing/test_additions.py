@@ -213,7 +213,7 @@ def test_a_client_still_uploads_a_pdf_for_the_chosen_photo_and_the_officer_asks_
     assert "pdf" in received["types"]
     office.call("delete_attachment", upload["id"])
     office.upload({"draft": draft}, "m-0")
-    number = office.call("submit_case", lost_card, person, draft)["number"]
+    number = office.call("submit_application", lost_card, person, draft)["number"]
 
     granted = {"licence_number": "C-2", "valid_until": "2099-12-31", "disability_kind": ["sight"]}
     granted["disability_grade"] = "second"
@@ -238,7 +238,7 @@ def test_a_bundle_takes_a_clients_pdf_for_the_chosen_photo_of_its_part(office, l
     draft = office.begin("cards", **person)
     assert "pdf" in list_upload_types(office, {"draft": draft}, "m-0", "scan.pdf")
     office.upload({"draft": draft}, "m-0")
-    joint = office.call("submit_joint_case", "cards", person, draft)["number"]
+    joint = office.call("submit_joint_application", "cards", person, draft)["number"]
     assert "pdf" in list_upload_types(office, {"joint": joint}, "m-0", "again.pdf")
 
 

@@ -127,7 +127,7 @@ def test_a_changed_text_is_new_until_the_editor_says_that_it_is_reworded(city):
     assert "欠缴社保时间" in page.partition('id="asked-again"')[2]
     city.review(city.rent, "submit", "approve")
     with pytest.raises(ItemVersionOutdated):
-        city.call("submit_draft", draft)
+        city.call("submit_from_draft", draft)
     renewed = city.call("renew_draft", draft)
     assert (renewed["form"], renewed["left_over"]) == ({"home": "local"}, {"paid": 6})
 
@@ -211,7 +211,7 @@ def test_a_renewal_shows_the_answers_that_it_asks_again(city):
 
     publish(MONTHS, gone="原单位")
     answers = {"home": "local", "paid": 6, "people": [{"id": "x1", "name": "小王", "paid": 3}], "gone": "纺织厂"}
-    number = city.call("submit_case", city.rent, answers)["number"]
+    number = city.call("submit_application", city.rent, answers)["number"]
     city.call("act_on_case", number, "accept_and_approve", None, None, None, "*", actor=OFFICER)
     publish(YEARS)
     draft = city.call("renew_certificate", f"{number}-1", None)["draft"]
@@ -224,9 +224,9 @@ def test_a_client_that_names_its_version_files_under_those_words_except_in_a_bun
     city.publish(city.fare, home=HOME)
     city.publish_bundle()
     city.publish(city.rent, paid=YEARS)
-    assert city.call("submit_case", city.rent, {"paid": 6}, item_version=1)["item_version"] == 1
+    assert city.call("submit_application", city.rent, {"paid": 6}, options={"item_version": 1})["item_version"] == 1
     with pytest.raises(ItemVersionOutdated):
-        city.call("submit_joint_case", city.bundle, {"paid": 6, "home": "away"}, item_version=1)
+        city.call("submit_joint_application", city.bundle, {"paid": 6, "home": "away"}, options={"item_version": 1})
 
 
 @pytest.mark.parametrize("changed", ["rent", "fare"])
@@ -399,7 +399,9 @@ def test_after_random_edits_the_officer_reads_what_the_applicant_has_said(city, 
         always_possible &= statements(city.call("get_item", city.rent), possible, meanings)
         if (is_last or rng.random() < 0.5) and city.call("get_draft", draft)["draft"]["newer"]:
             city.call("renew_draft", draft)
-    filed = city.call("submit_joint_draft", draft)["parts"][0] if is_bundle else city.call("submit_draft", draft)
+    filed = city.call("submit_from_draft", draft)["case"]
+    if is_bundle:
+        filed = filed["parts"][0]
     case = city.call("get_case", filed["number"], actor=OFFICER)
     read = statements(city.call("get_item", city.rent, case["item_version"]), case["form"], meanings)
     assert always_possible <= read <= said

@@ -114,11 +114,11 @@ def test_after_closing_cases_go_on_and_drafts_wait(parks):
 
     set_online(True)
     form = parks.call("get_item", code)["example"]
-    number = parks.call("submit_case", code, form, **citizen, acr=2)["number"]
+    number = parks.call("submit_application", code, form, **citizen, acr=2)["number"]
     parks.call("save_draft", draft, code, {}, 0, **citizen, acr=2)
     set_online(False)
     with pytest.raises(ItemNotOnline):
-        parks.call("submit_case", code, form, **citizen, acr=2)
+        parks.call("submit_application", code, form, **citizen, acr=2)
     assert parks.call("get_draft", draft, **citizen)["draft"]["is_withdrawn"]
     for action in ("accept", "approve"):
         parks.call("act_on_case", number, action)
@@ -141,7 +141,7 @@ def test_a_service_is_only_as_online_as_its_guide(parks):
     form = parks.call("get_item", parks.item("tree"))["example"]
 
     def file(name, **route):
-        return parks.call("submit_case", parks.item(name), form, **citizen | {"acr": 3} | route)["number"]
+        return parks.call("submit_application", parks.item(name), form, **citizen | {"acr": 3} | route)["number"]
 
     with pytest.raises(NotPermitted, match=COUNTER_ONLY):
         file("far")

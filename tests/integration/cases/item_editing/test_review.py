@@ -81,7 +81,7 @@ class Parks:
         return self.call("ann", "get_item", self.code)
 
     def file(self, **answers):
-        return self.call("ann", "submit_case", self.code, self.example | answers)["number"]
+        return self.call("ann", "submit_application", self.code, self.example | answers)["number"]
 
     def html(self, who, path="review", status=200, **posted):
         client = staff_client(self.replica, self.department, ROLES[who], who)
@@ -277,14 +277,14 @@ def test_steps_need_officers_and_time_and_the_competent_reviewers_are_notified(p
 def test_removing_a_district_withdraws_it_and_adding_it_brings_it_back(parks):
     sibling = f"{parks.code}-510104"
     parks.publish(regions={"510104": {}, "511603": {}}, online=True)
-    number = parks.call("ann", "submit_case", sibling, parks.example)["number"]
+    number = parks.call("ann", "submit_application", sibling, parks.example)["number"]
     parks.edit(regions={"511603": {}})
     page = parks.page("eve", do="submit")
     assert "下线。在办的办件照常办理" in page
     assert sibling not in page
     parks.act("otto", "approve")
     with pytest.raises(ItemNotOnline):
-        parks.call("bob", "submit_case", sibling, parks.example)
+        parks.call("bob", "submit_application", sibling, parks.example)
     parks.call("otto", "act_on_case", number, "accept")
     parks.publish(regions={"510104": {"promised_days": 1}})
     item = parks.call("ann", "get_item", sibling)

@@ -12,11 +12,11 @@ from services.cases.casework import case_actions, case_file
 from services.cases.casework.applicant_questions.commands import ask_applicant
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
-from services.cases.filing import submission
 from services.cases.filing.drafts.commands import begin_draft
 from services.cases.lists.my_cases.at_counter import get_counter
 from services.cases.lists.my_cases.queries import MAX_OF_COMPANIES, get_overview, list_by_state
 from services.cases.lists.my_cases.todos import get_task_counts
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.transactions import opened
 from tests.support.checks.sql_counter import counting
 
@@ -57,7 +57,7 @@ def file_case(do):
     company = Actor(f"company:{uuid.uuid4()}", "web", scopes=("cases",), act=ACCOUNTANT.subject, acr=2)
     draft = str(uuid.uuid4())
     do(company, begin_draft, draft, "signs", ACCOUNT, {})
-    return company, do(company, submission.submit_draft, draft)["number"]
+    return company, do(company, submit_draft, draft)["number"]
 
 
 def request_correction(do, number):

@@ -122,24 +122,27 @@ def schemas_in(location: str, schema: dict[str, Any]) -> Iterator[tuple[str, dic
 
 
 def test_filing_passes_on_the_idempotency_key_and_actor() -> None:
-    rpc = FakeRpc({"cases.submit_case": CASE})
+    rpc = FakeRpc({"cases.submit_application": CASE})
     response = make_gateway_client(rpc).post(
         "/api/v1/cases", json=FILING, headers=bearer() | {"Idempotency-Key": "k-1"}
     )
     assert (response.status_code, response.json()["number"]) == (201, "OH-1")
     assert response.headers["location"] == "/api/v1/cases/OH-1"
     name, args, actor = rpc.calls[-1]
-    assert (name, args) == ("cases.submit_case", ("residence-permit", {"full_name": "张三"}, "k-1", {"account": {}}))
+    assert (name, args) == (
+        "cases.submit_application",
+        ("residence-permit", {"full_name": "张三"}, "k-1", {"account": {}}),
+    )
     assert actor is not None
     assert (actor.subject, actor.channel) == ("sub-1", "app")
 
 
 def test_filing_without_an_idempotency_key_gets_a_generated_one() -> None:
-    rpc = FakeRpc({"cases.submit_case": CASE})
+    rpc = FakeRpc({"cases.submit_application": CASE})
     client = make_gateway_client(rpc)
     for _ in range(2):
         assert client.post("/api/v1/cases", json=FILING, headers=bearer()).status_code == 201
-    first, second = (args[2] for args in rpc.of("cases.submit_case"))
+    first, second = (args[2] for args in rpc.of("cases.submit_application"))
     assert first
     assert first != second
 
@@ -338,7 +341,7 @@ def test_non_json_content_type_is_415_with_accept_header(kind: str | None) -> No
 
 
 def test_json_content_type_variants_are_accepted() -> None:
-    rpc = FakeRpc({"cases.submit_case": CASE})
+    rpc = FakeRpc({"cases.submit_application": CASE})
     for kind in ("application/json; charset=utf-8", "application/merge-patch+json"):
         sent = {"content": json.dumps(FILING), "headers": bearer() | {"Content-Type": kind}}
         assert make_gateway_client(rpc).post("/api/v1/cases", **sent).status_code == 201

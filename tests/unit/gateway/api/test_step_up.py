@@ -27,7 +27,7 @@ HTML = {"accept": "text/html"}
 
 
 def test_api_client_gets_a_challenge_with_the_required_acr() -> None:
-    client = make_gateway_client(FakeRpc({"cases.submit_case": StepUpRequired(2)}))
+    client = make_gateway_client(FakeRpc({"cases.submit_application": StepUpRequired(2)}))
     response = client.post("/api/v1/cases", json=FILING, headers=bearer())
     assert response.status_code == 401
     challenge = response.headers["www-authenticate"]
@@ -41,9 +41,9 @@ def test_api_client_gets_a_challenge_with_the_required_acr() -> None:
     ("acr", "level"), [("3", 3), ("1", 1), (None, 0), ("9", 0), (3, 0), (["2"], 0), ("urn:gold", 0)]
 )
 def test_services_get_the_acr_of_the_token_and_zero_for_an_unknown_one(acr: Any, level: int) -> None:
-    rpc = FakeRpc({"cases.submit_case": CASE})
+    rpc = FakeRpc({"cases.submit_application": CASE})
     make_gateway_client(rpc).post("/api/v1/cases", json=FILING, headers=bearer(acr=acr))
-    actors = [actor for name, _, actor in rpc.calls if name == "cases.submit_case"]
+    actors = [actor for name, _, actor in rpc.calls if name == "cases.submit_application"]
     assert [actor.acr for actor in actors if actor] == [level]
 
 
@@ -64,7 +64,7 @@ def test_form_redirects_to_step_up_if_the_level_is_too_low() -> None:
 
 def test_posted_form_redirects_to_step_up_too() -> None:
     draft = FakeDraft(form={"full_name": "张三", "ground": "home"})
-    client = signed_in("2", **draft.answers | {"cases.submit_draft": StepUpRequired(3)})
+    client = signed_in("2", **draft.answers | {"cases.submit_from_draft": StepUpRequired(3)})
     came_from = HTML | {"origin": BASE, "referer": f"{BASE}/drafts/{KEY}/check"}
     response = client.post(f"/drafts/{KEY}/submit", data={"item": "residence-permit"}, headers=came_from)
     assert response.headers["location"] == f"/login/start?next=%2Fdrafts%2F{KEY}%2Fcheck&acr=3"

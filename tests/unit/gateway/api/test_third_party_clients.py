@@ -34,13 +34,13 @@ def test_a_body_that_we_cannot_read_is_refused_with_the_reason(
     rpc = FakeRpc()
     refused = make_gateway_client(rpc).post("/api/v1/cases", content=body, headers=bearer() | ENGLISH | extra_headers)
     assert (refused.status_code, reason in refused.json()["detail"]) == (status, True)
-    assert rpc.of("cases.submit_case") == []
+    assert rpc.of("cases.submit_application") == []
     assert refused.headers.get("accept-encoding") == ("identity" if status == 415 else None)
 
 
 def test_a_content_encoding_that_names_no_compression_changes_nothing() -> None:
     headers = bearer() | ENGLISH | {"Content-Encoding": "UTF-8"}
-    sent = make_gateway_client(FakeRpc({"cases.submit_case": CASE})).post(
+    sent = make_gateway_client(FakeRpc({"cases.submit_application": CASE})).post(
         "/api/v1/cases", content=TEXT, headers=headers
     )
     assert sent.status_code == 201
@@ -65,7 +65,7 @@ def test_gbk_encoded_query_is_422_with_the_reason() -> None:
 
 @pytest.mark.bad_input("a slash at the end of a URL that a client posts to")
 def test_trailing_slash_is_ignored() -> None:
-    rpc = FakeRpc({"cases.submit_case": CASE, "cases.act_on_case": CASE, "cases.delete_draft": None})
+    rpc = FakeRpc({"cases.submit_application": CASE, "cases.act_on_case": CASE, "cases.delete_draft": None})
     client, headers = make_gateway_client(rpc), bearer() | ENGLISH
     assert client.post("/api/v1/cases/", content=TEXT, headers=headers).status_code == 201
     acted = client.post("/api/v1/cases/OH-1/actions/", json={"action": "withdraw"}, headers=bearer())

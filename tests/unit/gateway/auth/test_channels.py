@@ -317,7 +317,7 @@ def test_during_a_visit_the_clerk_acts_for_the_citizen_and_sees_that() -> None:
     assert typed.headers["location"] == f"/hall/visit/drafts/{KEY}/check"
     filed = submit(client, base="/hall/visit")
     assert filed.headers["location"] == "/hall/visit/cases/OH-1?submitted=1"
-    actor = next(actor for name, _, actor in rpc.calls if name == "cases.submit_draft")
+    actor = next(actor for name, _, actor in rpc.calls if name == "cases.submit_from_draft")
     assert actor is not None
     assert (actor.subject, actor.act, actor.channel) == ("sub-1", "clerk-1", "hall")
 

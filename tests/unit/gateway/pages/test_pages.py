@@ -157,7 +157,7 @@ def test_a_form_is_saved_as_its_schema_wants_it_and_filed_as_it_was_checked() ->
     assert draft.form == {"full_name": "张三", "ground": "home", "people": 3, "alone": False}
     response = submit(client)
     assert (response.status_code, response.headers["location"]) == (303, "/cases/OH-1?submitted=1")
-    assert rpc.of("cases.submit_draft") == [(KEY, {"revision": 4, "is_whole": True, "account": {}})]
+    assert rpc.of("cases.submit_from_draft") == [(KEY, {"revision": 4, "is_whole": True, "account": {}})]
 
 
 @pytest.mark.parametrize("key", ["", "  ", "\xa0", "\u2003"])
@@ -202,7 +202,7 @@ def test_submission_errors_are_shown_on_the_last_page_with_links() -> None:
         {"pointer": "/form/full_name", "rule": "required", "value": True},
         {"pointer": "/form", "rule": "odd", "value": None},
     ]
-    _, client = signed_in(FakeDraft().answers | {"cases.submit_draft": InvalidInput(errors)})
+    _, client = signed_in(FakeDraft().answers | {"cases.submit_from_draft": InvalidInput(errors)})
     page = submit(client)
     assert page.status_code == 422
     assert '<a href="#full_name">Full name: Fill this in.</a>' in page.text
@@ -669,12 +669,14 @@ def test_a_form_for_somebody_has_their_data_and_not_the_agents(address: str) -> 
 
 
 def test_who_may_no_longer_act_for_somebody_is_redirected_and_files_nothing() -> None:
-    rpc, client = acting({"identity.get_acting": NotFound("mandate"), "cases.submit_draft": CASE})
+    rpc, client = acting(
+        {"identity.get_acting": NotFound("mandate"), "cases.submit_from_draft": {"is_joint": False, "case": CASE}}
+    )
     for over in (client.get("/cases"), client.post(f"/drafts/{KEY}/submit", data={"acting": "m-1"})):
         assert (over.status_code, over.headers["location"]) == (303, "/account/mandates?told=over")
         assert 'onehall_acting=""' in over.headers["set-cookie"]
         client.cookies.set("onehall_acting", "m-1")
-    assert rpc.of("cases.submit_draft") == []
+    assert rpc.of("cases.submit_from_draft") == []
 
 
 @pytest.mark.parametrize(("cookie", "form"), [("m-1", ""), (None, "m-1"), ("m-1", "m-2")])
@@ -686,7 +688,7 @@ def test_a_form_that_was_opened_for_one_person_is_not_filed_for_another(cookie: 
     for path in ("/items/residence-permit/apply", f"/drafts/{KEY}/questions/1", f"/drafts/{KEY}/submit"):
         response = client.post(path, data=posted)
         assert (response.status_code, response.headers["location"]) == (303, "/account/mandates?told=changed")
-    assert rpc.of("cases.save_draft") == rpc.of("cases.submit_draft") == []
+    assert rpc.of("cases.save_draft") == rpc.of("cases.submit_from_draft") == []
 
 
 def test_mandates_show_both_sides_and_what_can_be_done() -> None:

@@ -46,9 +46,9 @@ def test_draft_is_prefilled_only_if_the_client_requests_it() -> None:
 @pytest.mark.parametrize(
     ("address", "body", "call"),
     [
-        ("cases", {"item": "residence-permit", "form": FORM}, "submit_case"),
-        ("joint-cases", {"item": "birth", "form": FORM}, "submit_joint_case"),
-        ("drafts/d-1/submission", None, "submit_draft"),
+        ("cases", {"item": "residence-permit", "form": FORM}, "submit_application"),
+        ("joint-cases", {"item": "birth", "form": FORM}, "submit_joint_application"),
+        ("drafts/d-1/submission", None, "submit_from_draft"),
         ("cases/OH-1/actions", {"action": "correct", "form": FORM}, "act_on_case"),
         (
             "joint-cases/OH-1/actions",
@@ -58,7 +58,7 @@ def test_draft_is_prefilled_only_if_the_client_requests_it() -> None:
     ],
 )
 def test_each_form_goes_with_the_account(address: str, body: Any, call: str) -> None:
-    rpc, gateway = gateway_of(**{call: CASE | JOINT})
+    rpc, gateway = gateway_of(**{call: {"is_joint": False, "case": CASE} if "draft" in call else CASE | JOINT})
     assert gateway.post(f"/api/v1/{address}", json=body, headers=bearer()).is_success
     ((*_, named),) = rpc.of(f"cases.{call}")
     assert named == {"account": ACCOUNT}
@@ -69,7 +69,7 @@ def test_no_page_files_a_form_without_the_account() -> None:
     sources = {path: path.read_text(encoding="utf-8") for path in find_files("gateway", "*.py")}
     filing = {path: text for path, text in sources.items() if "cases.submit_" in text}
     assert filing
-    assert [path for path, text in filing.items() if "filing_options" not in text and "account_of" not in text] == []
+    assert [path for path, text in filing.items() if "account=" not in text] == []
 
 
 def test_an_officer_sees_which_answers_differ_and_the_applicant_does_not() -> None:

@@ -31,7 +31,7 @@ def test_every_api_text_replaces_one_that_exists() -> None:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_unknown_item_says_how_to_find_the_code(language: str) -> None:
-    client = make_gateway_client(FakeRpc({"cases.submit_case": NotFound("item", "volunter")}))
+    client = make_gateway_client(FakeRpc({"cases.submit_application": NotFound("item", "volunter")}))
     headers = bearer() | {"Accept-Language": language}
     problem = client.post("/api/v1/cases", json={"item": "volunter", "form": {}}, headers=headers).json()
     assert (problem["status"], problem["type"]) == (404, "urn:onehall:problem:not-found")

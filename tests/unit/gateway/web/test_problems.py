@@ -116,7 +116,7 @@ def test_unavailable_service_returns_503_with_retry_after() -> None:
     ],
 )
 def test_validation_errors_are_in_the_language_of_the_request(accepted: str, language: str, detail: str) -> None:
-    rpc = FakeRpc({"cases.submit_case": errors.InvalidInput([FIELD_ERROR])})
+    rpc = FakeRpc({"cases.submit_application": errors.InvalidInput([FIELD_ERROR])})
     response = make_gateway_client(rpc).post(
         "/api/v1/cases",
         json={"item": "x", "form": {"id_number": "1"}},
@@ -208,7 +208,7 @@ def test_nul_and_surrogates_are_rejected_by_the_gateway(form: str) -> None:
         headers=bearer() | {"Content-Type": "application/json"},
     )
     assert response.status_code == 422
-    assert not rpc.of("cases.submit_case")
+    assert not rpc.of("cases.submit_application")
 
 
 def test_unknown_paths_are_404() -> None:

@@ -210,7 +210,7 @@ def test_cross_site_post_is_rejected_as_csrf(headers: dict[str, str], status: in
 
 
 def test_api_is_exempt_from_the_csrf_check() -> None:
-    rpc = FakeRpc({"cases.submit_case": CASE})
+    rpc = FakeRpc({"cases.submit_application": CASE})
     headers = bearer() | {"Origin": "https://elsewhere.example", "Sec-Fetch-Site": "cross-site"}
     assert (
         make_gateway_client(rpc).post("/api/v1/cases", json={"item": "a", "form": {}}, headers=headers).status_code

@@ -15,13 +15,12 @@ from services.cases.documents.evidence_sources import agreement_commands
 from services.cases.documents.evidence_sources.agreements import Terms
 from services.cases.documents.registries.adapter import Answer, Result
 from services.cases.documents.registries.answer_delivery import deliver
-from services.cases.filing import submission
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence, objections, prefill_invalidation
 from services.cases.filing.drafts import queries as draft_queries
 from services.cases.filing.drafts.domain import TTL
 from services.cases.filing.drafts.evidence import MAX_REQUESTS_PER_DAY
-from services.cases.filing.joint import commands as joint_commands
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.registries import (  # noqa: F401 - fixtures
     DOCUMENT,
     EXAMPLE,
@@ -77,7 +76,7 @@ class Family:
         return only
 
     def file(self):
-        return self.do(submission.submit_draft)["number"]
+        return self.do(submit_draft)["number"]
 
     def fetched(self):
         self.consent()
@@ -274,10 +273,10 @@ def test_changed_lookup_keys_need_a_new_request_and_stale_evidence_is_not_filed(
     assert family.register()["fields"]["child_name"] == "陈平平"
     family.decide("use")
     family.do(drafts.save_draft, None, {"birth_certificate_number": "Z510000001"}, None)
-    filed = family.do(submission.submit_draft)
+    filed = family.do(submit_draft)
     case = filed["number"]
     assert filed["unused_consents"] == [{"number": case, "document": DOCUMENT, "reason": "answers-changed"}]
-    assert family.do(submission.submit_draft) == filed
+    assert family.do(submit_draft) == filed
     assert family.hall.seen(case)["status"] == "wanted"
     assert ("ended", False, None) in stored_evidence(family)
 
@@ -323,7 +322,7 @@ def test_one_answer_serves_every_part_of_a_joint_form(hall, monkeypatch):  # noq
     family.fetched()
     family.decide("use")
     assert FILLED.items() <= family.draft()["form"].items()
-    whole = family.do(joint_commands.submit_joint_draft)
+    whole = family.do(submit_draft)
     seen = {part["item"]: hall.seen(part["number"]) for part in whole["parts"] if part["number"]}
     assert {item: each["status"] for item, each in seen.items()} == {ITEM: "used", "newborn-insurance": "used"}
     assert hall.work() == 0

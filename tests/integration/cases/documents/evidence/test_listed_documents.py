@@ -231,9 +231,7 @@ def test_in_a_bundle_a_picked_document_joins_only_its_own_part(city, tmp_path):
     for document in pick_first(ann).documents()["missing"]:
         assert document != "m-0"
         ann.upload(document)
-    numbers = {
-        part["item"]: part["number"] for part in ann.call("get_joint_case", ann.file("submit_joint_draft"))["parts"]
-    }
+    numbers = {part["item"]: part["number"] for part in ann.call("get_joint_case", ann.file())["parts"]}
     assert shows(HOME, ann.call("get_case_file", numbers["home"], actor=OFFICER))
     assert city.sql("SELECT number FROM evidence WHERE applicant = :who", who=ann.subject) == [numbers["home"]]
 

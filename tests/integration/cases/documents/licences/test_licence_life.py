@@ -29,7 +29,9 @@ from services.cases.filing.drafts.commands import begin_draft, save_draft
 from services.cases.filing.drafts.for_licence import begin_for_licence
 from services.cases.filing.drafts.queries import get_draft
 from services.cases.filing.drafts.renewal import renew_certificate
-from services.cases.filing.submission import find_filed, submit_case, submit_draft
+from services.cases.filing.idempotency import find_filed
+from services.cases.filing.submission import submit_case
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import ID_NUMBER
 from tests.support.factories.companies import new_credit_code

@@ -155,7 +155,7 @@ def test_in_a_bundle_a_record_joins_only_its_own_part(person):
     for document in person.call("get_draft", draft)["documents"]["missing"]:
         assert document != "m-1"
         person.upload({"draft": draft}, document)
-    joint = person.call("submit_joint_case", "restaurant", person.answers, draft)
+    joint = person.call("submit_joint_application", "restaurant", person.answers, draft)
     numbers = {part["item"]: part["number"] for part in joint["parts"]}
 
     assert shows_balance(person.read_case(numbers["linked"]))

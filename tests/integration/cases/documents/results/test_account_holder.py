@@ -34,7 +34,9 @@ def file(office, item, holder=None, **answers):
         for_whom["account"] = {"number": CARD, "holder": holder}
     office.become("陈大山")
     form = office.form | answers
-    return office.call("submit_case", item, form, None, for_whom=for_whom, account=office.account)["number"]
+    return office.call("submit_application", item, form, None, options={"for_whom": for_whom}, account=office.account)[
+        "number"
+    ]
 
 
 def pay(office, number, actor=None):

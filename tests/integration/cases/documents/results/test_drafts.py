@@ -122,7 +122,7 @@ def test_a_decision_states_the_account_and_may_state_no_sum(office):
 
 def test_a_wrong_account_is_requested_by_a_tick(office):
     said = {"relation": "self", "account": {"number": "6222020200112233446", "holder": "陈大山"}}
-    number = office.call("submit_case", "pension", office.form, None, for_whom=said)["number"]
+    number = office.call("submit_application", "pension", office.form, None, options={"for_whom": said})["number"]
     page = office.open(number).text
     assert page.count('name="missing_text" value="收款账户"') == 1
     posted = PageForm(page, "acts").fields | {"missing_text": "收款账户", "action": "request_correction"}

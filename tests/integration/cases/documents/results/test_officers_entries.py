@@ -162,7 +162,7 @@ def test_a_corrected_person_replaces_the_officers_and_a_new_account_does_not(off
     # A name for which another test has paid would bring a warning.
     surname = "赵钱周吴"[2 * is_issued + is_other_person]
     father = {"relation": "deceased", "person": {"name": f"{surname}有富"}}
-    number = office.call("submit_case", "aid", office.form, None, for_whom=father)["number"]
+    number = office.call("submit_application", "aid", office.form, None, options={"for_whom": father})["number"]
     typed = PAYMENT | {"result.concerned.name": f"{surname}有福", "result.concerned.id_number": new_id_number()}
     if is_issued:
         assert office.press(number, typed).status_code == 303

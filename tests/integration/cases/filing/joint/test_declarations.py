@@ -19,6 +19,7 @@ from services.cases.documents.requirements import joint as joint_documents
 from services.cases.documents.requirements import queries
 from services.cases.filing.application_payload import Application
 from services.cases.filing.joint import commands as joint_commands
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.driver import NOW
 from tests.support.cases.joint import CARD, INSURANCE, OFFICERS, REGISTRATION, Birth
 
@@ -58,8 +59,7 @@ class Declared(Birth):
     catalogue = CATALOGUE
 
     def submit(self, draft, *declarations):
-        command = joint_commands.submit_joint_draft
-        self.number = self.do(command, draft, declarations=list(declarations))["number"]
+        self.number = self.do(submit_draft, draft, declarations=list(declarations))["number"]
 
     def documents(self, item=None):
         """Return the documents of the whole joint case. With `item`, return those of the case of this part."""

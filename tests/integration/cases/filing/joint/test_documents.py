@@ -35,7 +35,7 @@ class Filed(Birth):
         return self.begin(**FORM | answers)
 
     def submit(self, draft, *seen, by=None):
-        filed = self.call("submit_joint_draft", draft, seen=seen, actor=by)
+        filed = self.call("submit_from_draft", draft, options={"seen": seen}, actor=by)["case"]
         self.number = filed["number"]
         return filed
 

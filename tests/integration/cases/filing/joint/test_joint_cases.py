@@ -39,6 +39,7 @@ from services.cases.filing.drafts import queries as draft_queries
 from services.cases.filing.joint import application_checks
 from services.cases.filing.joint import commands as joint_commands
 from services.cases.lists import queries as lists
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.driver import NOW
 from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, OFFICERS, REGISTRATION, Birth
 from tests.support.cases.transactions import opened, transaction
@@ -323,7 +324,7 @@ def test_submitting_a_joint_draft_is_idempotent(birth):
 
     def submit():
         with birth.database.transaction() as session:
-            return joint_commands.submit_joint_draft(transaction(session, birth.citizen, NOW), draft)
+            return submit_draft(transaction(session, birth.citizen, NOW), draft)
 
     with birth.database.transaction() as session:
         drafts.save_draft(transaction(session, birth.citizen, NOW), draft, "birth", form, 0)

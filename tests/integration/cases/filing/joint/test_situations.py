@@ -14,8 +14,8 @@ from services.cases.core import store as case_store
 from services.cases.documents.attachments.queries import get_attachment
 from services.cases.documents.requirements.loaders import load_for_case
 from services.cases.documents.requirements.queries import list_documents
-from services.cases.filing.joint import commands
 from tests.support.cases.bundles import bundle_of, compiled, part_sources
+from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.joint import OFFICERS, Birth
 
 ITEMS = compiled(part_sources())
@@ -30,7 +30,7 @@ class Restaurant(Birth):
     def submit(self, documents, declarations=(), **answers):
         draft = self.begin("restaurant", **JOINT["example"] | answers)
         files = {code: self.upload({"draft": draft}, code) for code in documents}
-        self.number = self.do(commands.submit_joint_draft, draft, declarations=declarations)["number"]
+        self.number = self.do(submit_draft, draft, declarations=declarations)["number"]
         return files
 
     def files_of(self, item=None):

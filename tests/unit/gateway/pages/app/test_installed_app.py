@@ -46,7 +46,7 @@ def test_each_channel_uses_a_first_party_client() -> None:
 def test_case_filed_in_the_app_has_the_app_channel() -> None:
     rpc, gateway = signed_in(**FakeDraft(form={"full_name": "张三", "ground": "home"}).answers)
     assert submit(gateway, base="/app").headers["location"] == "/app/cases/OH-1?submitted=1"
-    actor = next(actor for name, _, actor in rpc.calls if name == "cases.submit_draft")
+    actor = next(actor for name, _, actor in rpc.calls if name == "cases.submit_from_draft")
     assert actor is not None
     assert actor.channel == "app"
 

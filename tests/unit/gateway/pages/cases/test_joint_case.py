@@ -160,12 +160,14 @@ def test_a_consent_that_could_not_be_used_is_explained_until_its_reason_has_ende
 
 def test_a_joint_form_is_filed_as_one() -> None:
     joint = ITEM | {"code": "birth", "parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
-    rpc, gateway = signed_in(FakeDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT})
+    rpc, gateway = signed_in(
+        FakeDraft(joint, FILLED).answers | {"cases.submit_from_draft": {"is_joint": True, "case": JOINT}}
+    )
     assert submit(gateway).headers["location"] == "/joint/OH-1?submitted=1"
     rpc.answers["identity.get_known_facts"] = ACCOUNT
     submit(gateway, {"_consent": "permit"})
     as_seen = {"revision": 3, "is_whole": True}
-    assert rpc.of("cases.submit_joint_draft") == [
+    assert rpc.of("cases.submit_from_draft") == [
         (KEY, as_seen | {"account": {}}),
         (KEY, as_seen | {"consents": ["permit"], "account": ACCOUNT}),
     ]
@@ -173,9 +175,11 @@ def test_a_joint_form_is_filed_as_one() -> None:
 
 def test_a_clerk_notes_the_originals_for_all_parts() -> None:
     joint = ITEM | {"code": "birth", "parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
-    rpc, gateway = visiting(**(FakeDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT}))
+    rpc, gateway = visiting(
+        **(FakeDraft(joint, FILLED).answers | {"cases.submit_from_draft": {"is_joint": True, "case": JOINT}})
+    )
     submit(gateway, {"seen": "identity-card"}, base="/hall/visit")
-    assert rpc.of("cases.submit_joint_draft")[0][1]["seen"] == ["identity-card"]
+    assert rpc.of("cases.submit_from_draft")[0][1]["seen"] == ["identity-card"]
 
 
 def test_filing_at_the_wrong_counter_names_the_right_hall() -> None:
@@ -183,7 +187,7 @@ def test_filing_at_the_wrong_counter_names_the_right_hall() -> None:
     refusal = NotFiledHere(
         "residence-permit", "civil-affairs", "511602", name, [{"en": "Civic Centre", "zh-Hans": "市民"}]
     )
-    _, gateway = signed_in(FakeDraft(form=FILLED).answers | {"cases.submit_draft": refusal})
+    _, gateway = signed_in(FakeDraft(form=FILLED).answers | {"cases.submit_from_draft": refusal})
     page = submit(gateway)
     assert page.status_code == 409
     assert "Civic Centre" in page.text

@@ -194,7 +194,7 @@ def test_a_form_is_filed_for_the_person_and_accepted_by_the_clerk() -> None:
     rpc, gateway = serving(**FakeDraft().answers)
     done = filing(rpc, gateway, wish="accept", _every_paper="1")
     assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
-    assert in_whose_name(rpc, "cases.submit_case") == [("sub-1", "clerk-1")]
+    assert in_whose_name(rpc, "cases.submit_application") == [("sub-1", "clerk-1")]
     assert in_whose_name(rpc, "cases.act_on_case") == [("clerk-1", None)]
 
 
@@ -203,7 +203,7 @@ def test_a_clerk_passes_on_the_wish_for_an_officer() -> None:
     rpc, gateway = serving(**draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"is_instant": True}})
     assert 'name="wish" value="officer"' in gateway.get(FORM, headers=EN).text
     filing(rpc, gateway, wish="officer")
-    [(*_, options)] = rpc.of("cases.submit_case")
+    [(*_, options)] = rpc.of("cases.submit_application")
     assert options["wants_officer"]
 
 
@@ -239,11 +239,11 @@ def test_a_clerk_files_no_older_answer_over_a_newer_one(saved: dict[str, Any], e
     page = filing(rpc, gateway, wish="accept", _every_paper="1")
     assert page.status_code == 409
     assert expected in page.text
-    assert rpc.of("cases.submit_case") == []
+    assert rpc.of("cases.submit_application") == []
     rpc.answers["cases.save_draft"] = draft.save
     done = gateway.post(FORM, data=Filled(page.text).fields | ANSWERS | {"wish": "submit"}, headers=EN)
     assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
-    [(*_, options)] = rpc.of("cases.submit_case")
+    [(*_, options)] = rpc.of("cases.submit_application")
     assert options["revision"] == draft.draft["revision"]
 
 
@@ -257,7 +257,7 @@ def test_scanning_documents_saves_the_form_first() -> None:
     rpc, gateway = serving(**draft.answers)
     assert filing(rpc, gateway, wish="scan").headers["location"].endswith(f"/drafts/{KEY}/documents")
     assert draft.form["full_name"] == ANSWERS["full_name"]
-    assert rpc.of("cases.submit_case") == []
+    assert rpc.of("cases.submit_application") == []
 
 
 def test_enter_in_a_field_files_nothing() -> None:
@@ -265,12 +265,12 @@ def test_enter_in_a_field_files_nothing() -> None:
     page = filing(rpc, gateway)
     assert page.status_code == 200
     assert 'value="张三"' in page.text
-    assert rpc.of("cases.submit_case") == []
+    assert rpc.of("cases.submit_application") == []
 
 
 def test_validation_error_is_shown_at_its_field_and_nothing_is_accepted() -> None:
     error = {"pointer": "/form/full_name", "rule": "required", "value": True}
-    rpc, gateway = serving(**FakeDraft().answers, **{"cases.submit_case": InvalidInput([error])})
+    rpc, gateway = serving(**FakeDraft().answers, **{"cases.submit_application": InvalidInput([error])})
     page = filing(rpc, gateway, wish="accept", _every_paper="1")
     assert page.status_code == 422
     assert 'href="#full_name"' in page.text
@@ -285,7 +285,7 @@ def test_unseen_documents_prevent_acceptance() -> None:
     page = filing(rpc, gateway, wish="accept")
     assert page.status_code == 422
     assert 'href="#file-lease"' in page.text
-    assert rpc.of("cases.submit_case") == []
+    assert rpc.of("cases.submit_application") == []
     assert filing(rpc, gateway, wish="submit").status_code == 303
     assert rpc.of("cases.act_on_case") == []
 
@@ -297,7 +297,7 @@ def test_nothing_is_done_in_the_name_of_a_clerk_whose_session_is_over() -> None:
     typed = Filled(page.text).fields | ANSWERS | {"wish": "accept", "_every_paper": "1"}
     # the clerk signs in again, and the person's form is filled in as before
     assert gateway.post(FORM, data=typed, headers=EN).headers["location"] == "/hall/?unsent=u-1"
-    assert rpc.of("cases.submit_case") == []
+    assert rpc.of("cases.submit_application") == []
 
 
 def test_rating_screen_requires_the_person_to_be_present() -> None:
@@ -362,7 +362,7 @@ def test_an_optional_original_can_be_ticked_but_is_not_demanded() -> None:
     assert 'name="seen" type="checkbox" value="lease"' in page
     assert 'name="_paper"' not in page
     filing(rpc, gateway, wish="accept", _every_paper="1", seen="lease")
-    [(*_, options)] = rpc.of("cases.submit_case")
+    [(*_, options)] = rpc.of("cases.submit_application")
     assert "lease" in options["seen"]
 
 

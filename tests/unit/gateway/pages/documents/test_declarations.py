@@ -8,7 +8,7 @@ import pytest
 
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.i18n import CATALOGUES
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, ItemIsJoint
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.documents.declarations.domain import DECLARATION_TEXTS
 from tests.support.gateway.applicant_client import KEY, FakeDraft, submit
 from tests.support.gateway.channels import at, session_of, visiting
@@ -101,11 +101,11 @@ def test_what_is_ticked_goes_with_the_filing_and_stays_ticked_if_the_form_is_sho
     rpc, gateway = signed_in(draft_of(OPEN).answers)
     ticked = {"_declare": ["proof", "proof"]}
     assert submit(gateway, ticked).status_code == 303
-    assert rpc.of("cases.submit_draft") == [
+    assert rpc.of("cases.submit_from_draft") == [
         (KEY, {"declarations": ["proof"], "revision": 3, "is_whole": True, "account": {}})
     ]
     refused = InvalidInput([{"pointer": "/declarations/proof", "rule": "declaration.handed-in", "value": "proof"}])
-    _, gateway = signed_in(draft_of(OPEN).answers | {"cases.submit_draft": refused})
+    _, gateway = signed_in(draft_of(OPEN).answers | {"cases.submit_from_draft": refused})
     page = submit(gateway, ticked).text
     assert "checked" in page.partition(BOX)[2].partition(">")[0]
     assert "Proof of address" in page.partition("govuk-error-summary")[2].partition("</div>")[0]
@@ -197,8 +197,8 @@ def test_the_worklist_shows_what_is_to_be_checked_and_what_is_late() -> None:
 
 
 def test_api_accepts_declarations_with_the_filing_with_a_draft_and_later() -> None:
-    named = ("cases.submit_case", "cases.submit_draft", "cases.declare_documents", "cases.record_declaration_check")
-    rpc = FakeRpc(dict.fromkeys(named, CASE))
+    named = ("cases.submit_application", "cases.declare_documents", "cases.record_declaration_check")
+    rpc = FakeRpc(dict.fromkeys(named, CASE) | {"cases.submit_from_draft": {"is_joint": False, "case": CASE}})
     gateway = make_gateway_client(rpc)
     filing = {"item": "residence-permit", "form": {}, "declarations": ["proof"]}
     for path, body in (
@@ -211,12 +211,12 @@ def test_api_accepts_declarations_with_the_filing_with_a_draft_and_later() -> No
         ("cases/OH-1/declarations/check", {"outcome": "untrue", "note": "nobody lives there"}),
     ):
         assert gateway.post(f"/api/v1/{path}", json=body, headers=bearer()).is_success, path
-    assert [args[3:] for args in rpc.of("cases.submit_case")] == [
+    assert [args[3:] for args in rpc.of("cases.submit_application")] == [
         ({"declarations": ["proof"], "account": {}},),
         ({"documents": [], "declarations": ["proof"], "account": {}},),
     ]
-    assert rpc.of("cases.submit_draft") == [
-        ("d-1", ["proof"], {"account": {}}),
+    assert rpc.of("cases.submit_from_draft") == [
+        ("d-1", {"declarations": ["proof"], "account": {}}),
         ("d-1", {"consents": ["permit"], "account": {}}),
         ("d-1", {"account": {}}),
     ]
@@ -225,22 +225,26 @@ def test_api_accepts_declarations_with_the_filing_with_a_draft_and_later() -> No
 
 
 def test_the_form_of_a_joint_case_takes_declarations_as_that_of_one_item() -> None:
-    filed = {"cases.submit_joint_draft": JOINT, "cases.submit_joint_case": JOINT}
-    rpc = FakeRpc({"cases.submit_draft": ItemIsJoint("birth")} | filed)
+    filed = {"cases.submit_from_draft": {"is_joint": True, "case": JOINT}, "cases.submit_joint_application": JOINT}
+    rpc = FakeRpc(filed)
     gateway = make_gateway_client(rpc)
     for declared in (["proof"], []):
         body = {"declarations": declared}
-        assert gateway.post("/api/v1/drafts/d-1/submission", json=body, headers=bearer()).status_code == 201
-    assert rpc.of("cases.submit_joint_draft") == [("d-1", ["proof"], {"account": {}}), ("d-1", {"account": {}})]
+        response = gateway.post("/api/v1/drafts/d-1/submission", json=body, headers=bearer())
+        assert (response.status_code, response.headers["location"]) == (201, "/api/v1/joint-cases/OH-1")
+    assert rpc.of("cases.submit_from_draft") == [
+        ("d-1", {"declarations": ["proof"], "account": {}}),
+        ("d-1", {"declarations": [], "account": {}}),
+    ]
     filing = {"item": "birth", "form": {}, "declarations": ["proof"]}
     assert gateway.post("/api/v1/joint-cases", json=filing, headers=bearer()).status_code == 201
-    assert rpc.of("cases.submit_joint_case")[0][3:] == ({"declarations": ["proof"], "account": {}},)
+    assert rpc.of("cases.submit_joint_application")[0][3:] == ({"declarations": ["proof"], "account": {}},)
 
     joint = OPEN | {"parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
-    rpc, gateway = signed_in(draft_of(joint).answers | {"cases.submit_joint_draft": JOINT})
+    rpc, gateway = signed_in(draft_of(joint).answers | {"cases.submit_from_draft": {"is_joint": True, "case": JOINT}})
     assert BOX in gateway.get(CHECK).text
     assert submit(gateway, {"_declare": "proof"}).headers["location"] == "/joint/OH-1?submitted=1"
-    assert rpc.of("cases.submit_joint_draft")[0][1]["declarations"] == ["proof"]
+    assert rpc.of("cases.submit_from_draft")[0][1]["declarations"] == ["proof"]
 
 
 def test_the_page_of_a_joint_case_shows_what_was_declared() -> None:

@@ -308,7 +308,7 @@ def test_what_is_ticked_goes_with_the_filing_and_nothing_else() -> None:
     rpc.answers["identity.get_known_facts"] = ACCOUNT
     assert submit(gateway, {"_consent": ["permit", "permit"]}).status_code == 303
     assert submit(gateway).status_code == 303
-    with_consent, without = rpc.of("cases.submit_draft")
+    with_consent, without = rpc.of("cases.submit_from_draft")
     as_seen = {"revision": 3, "is_whole": True}
     assert with_consent == (KEY, as_seen | {"consents": ["permit"], "account": ACCOUNT})
     assert without == (KEY, as_seen | {"account": ACCOUNT})
@@ -316,7 +316,7 @@ def test_what_is_ticked_goes_with_the_filing_and_nothing_else() -> None:
 
 def test_a_page_that_is_shown_again_keeps_what_was_ticked_on_it() -> None:
     wrong = InvalidInput([{"pointer": "/form/full_name", "rule": "required", "value": True}])
-    _, gateway = signed_in(FakeDraft(FETCHING).answers | {"cases.submit_draft": wrong})
+    _, gateway = signed_in(FakeDraft(FETCHING).answers | {"cases.submit_from_draft": wrong})
     page = submit(gateway, {"_consent": "permit"}).text
     assert "checked" in page.partition(BOX)[2].partition(">")[0]
 

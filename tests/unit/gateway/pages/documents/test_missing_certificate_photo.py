@@ -38,7 +38,7 @@ def test_the_counter_takes_the_photo_or_only_submits() -> None:
     refused = filing(rpc, gateway, wish="accept")
     assert refused.status_code == 422
     assert translate("counter-photo.needed") in refused.text
-    assert rpc.of("cases.submit_case") == []
+    assert rpc.of("cases.submit_application") == []
     assert filing(rpc, gateway, wish="submit").status_code == 303
 
 

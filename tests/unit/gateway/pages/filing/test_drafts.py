@@ -127,10 +127,10 @@ def test_autosave_without_a_session_returns_401() -> None:
 
 
 def test_a_form_of_an_older_version_goes_on_as_its_draft() -> None:
-    rpc, gateway = signed_in({"cases.submit_draft": ItemVersionOutdated("residence-permit", 2)})
+    rpc, gateway = signed_in({"cases.submit_from_draft": ItemVersionOutdated("residence-permit", 2)})
     refused = submit(gateway)
     assert refused.headers["location"] == f"/drafts/{KEY}?outdated=1"
-    assert rpc.of("cases.submit_draft") == [(KEY, {"revision": 3, "is_whole": True, "account": {}})]
+    assert rpc.of("cases.submit_from_draft") == [(KEY, {"revision": 3, "is_whole": True, "account": {}})]
 
 
 def test_page_lists_the_answers_that_a_newer_version_drops() -> None:
@@ -195,11 +195,11 @@ def test_an_item_without_documents_has_no_page_for_them() -> None:
 
 def test_missing_document_error_names_it_and_links_to_its_field() -> None:
     lacking = InvalidInput([{"pointer": "/documents/identity", "rule": "document", "value": "identity"}])
-    rpc, gateway = signed_in({"cases.submit_draft": lacking}, with_documents())
+    rpc, gateway = signed_in({"cases.submit_from_draft": lacking}, with_documents())
     page = submit(gateway)
     assert page.status_code == 422
     assert '<a href="#document-identity">Residence permit: This document is missing' in page.text
-    assert rpc.of("cases.submit_draft") == [(KEY, {"revision": 3, "is_whole": True, "account": {}})]
+    assert rpc.of("cases.submit_from_draft") == [(KEY, {"revision": 3, "is_whole": True, "account": {}})]
 
 
 def test_the_questions_lead_to_many_documents_and_these_to_the_last_page() -> None:
@@ -215,7 +215,7 @@ def test_documents_that_may_follow_later_are_noted_at_the_button(later: list[str
     page = gateway.get(f"/drafts/{KEY}/check", headers=EN).text
     assert ("You can submit now and add these documents later" in page) == bool(later)
     assert submit(gateway).status_code == 303
-    assert rpc.of("cases.submit_draft") == [
+    assert rpc.of("cases.submit_from_draft") == [
         (KEY, {"revision": 3, "account": {}} | ({} if later else {"is_whole": True}))
     ]
 
@@ -356,7 +356,7 @@ def test_unknown_etag_returns_412(etag: str) -> None:
 
 
 def test_the_api_begins_and_files_drafts() -> None:
-    rpc = FakeRpc({"cases.save_draft": SAVED, "cases.submit_draft": CASE})
+    rpc = FakeRpc({"cases.save_draft": SAVED, "cases.submit_from_draft": {"is_joint": False, "case": CASE}})
     gateway = make_gateway_client(rpc)
     begun = gateway.post("/api/v1/drafts", json={"item": "residence-permit"}, headers=bearer())
     assert (begun.status_code, begun.headers["location"]) == (201, f"/api/v1/drafts/{KEY}")
@@ -365,7 +365,7 @@ def test_the_api_begins_and_files_drafts() -> None:
 
 
 def test_an_older_form_over_the_api_is_a_conflict_that_names_the_version() -> None:
-    rpc = FakeRpc({"cases.submit_case": ItemVersionOutdated("residence-permit", 2)})
+    rpc = FakeRpc({"cases.submit_application": ItemVersionOutdated("residence-permit", 2)})
     filing = {"item": "residence-permit", "form": {}, "item_version": 1}
     response = make_gateway_client(rpc).post("/api/v1/cases", json=filing, headers=bearer())
     assert (response.status_code, response.json()["item_version"]) == (409, 2)

@@ -87,7 +87,7 @@ def test_clerk_is_warned_of_a_duplicate_before_filing_and_may_continue() -> None
     typed = Filled(gateway.get(FORM, headers=EN).text).fields | ANSWERS | {"wish": "accept", "_every_paper": "1"}
     warning = gateway.post(FORM, data=typed, headers=EN)
     assert 'href="/cases/OH-8"' in warning.text
-    assert rpc.of("cases.submit_case") == []
+    assert rpc.of("cases.submit_application") == []
     assert rpc.of("cases.get_repeats")[0][2] == KEY
     again = Filled(warning.text).fields | {"wish": "accept", "_every_paper": "1"}
     assert gateway.post(FORM, data=again, headers=EN).headers["location"] == "/hall/visit/cases/OH-1/receipt"
@@ -103,7 +103,7 @@ def test_clerk_is_warned_of_unseen_originals_and_a_duplicate_together() -> None:
     assert translate("counter.look-at") in warning.text
     again = Filled(warning.text).fields | {"wish": "accept", "_every_paper": "1"}
     assert gateway.post(FORM, data=again, headers=EN).headers["location"] == "/hall/visit/cases/OH-1/receipt"
-    assert len(rpc.of("cases.submit_case")) == 1
+    assert len(rpc.of("cases.submit_application")) == 1
 
 
 def test_clerk_is_warned_of_a_duplicate_on_a_multi_page_form() -> None:

@@ -93,7 +93,7 @@ def test_an_answer_that_changes_the_costs_is_not_filed_before_they_were_read() -
     assert refused.status_code == 409
     assert translate("costs.changed") in refused.text
     assert "20.50 yuan" in refused.text
-    assert not rpc.of("cases.submit_joint_draft")
+    assert not rpc.of("cases.submit_from_draft")
     assert submit(gateway).status_code == 303
 
 

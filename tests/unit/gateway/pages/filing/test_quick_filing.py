@@ -149,7 +149,7 @@ def test_nothing_is_filed_that_this_page_has_not_shown() -> None:
     response = gateway.post(PAGE, data=fields | {"register_with": "mother", "card_delivery": "counter"}, headers=EN)
     assert response.status_code == 409
     assert translate("filing.changed-meanwhile") in response.text
-    assert rpc.of("cases.submit_joint_draft") == []
+    assert rpc.of("cases.submit_from_draft") == []
 
 
 def test_conflicting_answer_is_not_collapsed() -> None:

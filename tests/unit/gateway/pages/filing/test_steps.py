@@ -144,7 +144,7 @@ def test_answer_is_edited_inline_on_the_check_page() -> None:
     assert "13800000002" in changed.text
     assert submit(gateway, {"telephone": "13800000003"}).status_code == 303
     assert draft.form["telephone"] == "13800000003", "the typed answer is filed, even if it was not saved before"
-    assert rpc.of("cases.submit_draft")[0][1]["revision"] == draft.draft["revision"]
+    assert rpc.of("cases.submit_from_draft")[0][1]["revision"] == draft.draft["revision"]
 
 
 def test_an_answer_that_others_have_changed_is_read_before_it_is_filed() -> None:
@@ -152,7 +152,7 @@ def test_an_answer_that_others_have_changed_is_read_before_it_is_filed() -> None
     changed = draft.draft | {"revision": 4, "conflicts": [], "changed": {"telephone": "13800000009"}}
     rpc, gateway = signed_in(draft.answers | {"cases.save_draft": changed})
     page = submit(gateway)
-    assert (page.status_code, rpc.of("cases.submit_draft")) == (409, [])
+    assert (page.status_code, rpc.of("cases.submit_from_draft")) == (409, [])
     assert translate("filing.changed-meanwhile") in page.text
 
 
@@ -168,7 +168,7 @@ def test_an_answer_that_two_people_have_changed_is_not_lost_on_the_last_page(but
     rpc.answers["cases.save_draft"] = draft.draft | {"revision": 4, "conflicts": conflicts, "changed": {}}
     typed = Filled(opened.text).fields | {"telephone": "13800000002"}
     page = gateway.post(f"{TASKS}/{button}", data=typed, headers=EN)
-    assert rpc.of("cases.submit_draft") == []
+    assert rpc.of("cases.submit_from_draft") == []
     assert 'value="13800000002"' in page.text
     assert "“13800000009”, has been saved somewhere else (app)" in page.text
     assert Filled(page.text).fields["full_name"] == ["李四"], "nobody has typed another name here"
@@ -230,7 +230,7 @@ def test_prefilled_answer_shows_its_source() -> None:
 
 
 def test_answers_that_another_device_has_changed_are_checked_again() -> None:
-    _, gateway = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | {"cases.submit_draft": DraftChanged(KEY, 4)})
+    _, gateway = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | {"cases.submit_from_draft": DraftChanged(KEY, 4)})
     page = submit(gateway)
     assert page.status_code == 409
     assert translate("filing.changed-meanwhile") in page.text
@@ -372,5 +372,5 @@ def test_a_clerk_notes_the_originals_on_the_last_page() -> None:
         "ground-proof",
     ]
     submit(gateway, {"seen": "identity-card"}, base="/hall/visit")
-    assert rpc.of("cases.submit_draft")[0][1]["seen"] == ["identity-card"]
+    assert rpc.of("cases.submit_from_draft")[0][1]["seen"] == ["identity-card"]
     assert 'name="seen"' not in signed_in(draft.answers)[1].get(CHECK).text

@@ -49,7 +49,7 @@ def test_clerk_sees_the_documents_of_a_changed_situation_before_filing() -> None
     page = client.get(counter.FORM).text
     assert ("holder-id--k3" in page, "old-licence" in page) == (True, False)
     page = client.post(counter.FORM, data=Filled(page).fields | {"wish": "submit", "situation": "change"}).text
-    assert ('value="old-licence"' in page, rpc.of("cases.submit_draft")) == (True, [])
+    assert ('value="old-licence"' in page, rpc.of("cases.submit_from_draft")) == (True, [])
     assert (
         client.post(counter.FORM, data=Filled(page).fields | {"wish": "submit"})
         .headers["location"]

@@ -94,10 +94,10 @@ def test_last_page_shows_all_warnings_and_blocks_only_on_new_ones() -> None:
     assert WRONG_DAY in page.text
     assert CONFIRM not in page.text
     warning = submit(gateway, {"address": "同户口本"})
-    assert (warning.status_code, rpc.of("cases.submit_draft")) == (422, [])
+    assert (warning.status_code, rpc.of("cases.submit_from_draft")) == (422, [])
     assert translate("doubt.no-address") in warning.text
     assert press(gateway, warning, f"/drafts/{KEY}/submit").status_code == 303
-    assert len(rpc.of("cases.submit_draft")) == 1
+    assert len(rpc.of("cases.submit_from_draft")) == 1
 
 
 def test_a_clerk_is_asked_once_before_the_form_is_filed() -> None:
@@ -106,7 +106,7 @@ def test_a_clerk_is_asked_once_before_the_form_is_filed() -> None:
     url = f"/hall/visit/drafts/{KEY}/form"
     page = gateway.get(url, headers=EN)
     warning = press(gateway, page, url, wish="submit", **TYPO)
-    assert (warning.status_code, rpc.of("cases.submit_case")) == (422, [])
+    assert (warning.status_code, rpc.of("cases.submit_application")) == (422, [])
     assert WRONG_DAY in warning.text
     done = press(gateway, warning, url, wish="submit")
     assert done.headers["location"].endswith("/receipt")
@@ -120,7 +120,11 @@ def test_a_clerk_is_warned_once_of_somebody_elses_number(shown: str, sent_to: st
     url = f"/hall/visit/drafts/{KEY}"
     page = press(gateway, gateway.get(f"{url}/{shown}", headers=EN), f"{url}/{sent_to}", wish="submit")
     if visitors == ANOTHER:
-        assert (page.status_code, rpc.of("cases.submit_case"), rpc.of("cases.submit_draft")) == (422, [], [])
+        assert (page.status_code, rpc.of("cases.submit_application"), rpc.of("cases.submit_from_draft")) == (
+            422,
+            [],
+            [],
+        )
         assert translate("authority.other-number") in page.text
         assert 'href="/hall/visit/authority"' in page.text
         page = press(gateway, page, f"{url}/{sent_to}", wish="submit")

@@ -174,7 +174,7 @@ def test_counter_files_the_rows_of_the_draft_even_if_pressed_twice() -> None:
     for _press in range(2):
         assert client.post(counter.FORM, data=posted).headers["location"].endswith("/receipt")
         rpc.answers |= dict.fromkeys(("cases.get_draft", "cases.save_draft"), NotFound("draft", KEY))
-    assert (len(rpc.of("cases.submit_draft")), draft.form["holders"]) == (2, HOLDERS)
+    assert (len(rpc.of("cases.submit_from_draft")), draft.form["holders"]) == (2, HOLDERS)
 
 
 def test_kiosk_asks_cell_by_cell_and_masks_the_list() -> None:

@@ -62,7 +62,7 @@ def test_every_taken_name_is_saved_in_a_draft(url: str) -> None:
 def test_a_button_is_no_answer_and_an_error_links_to_its_field() -> None:
     draft = FakeDraft(item_with({"leave": field("假", "Question leave", {"enum": ["1", "2"]})}))
     missing = InvalidInput([{"pointer": "/form/leave", "rule": "required", "value": None}])
-    client = signed_in(draft.answers | {"cases.submit_draft": missing})[1]
+    client = signed_in(draft.answers | {"cases.submit_from_draft": missing})[1]
     page = client.get(f"{DRAFT}/questions/1", headers=EN)
     assert send(client, page, {}, leave="1").headers["location"].endswith("saved=1")
     assert draft.form == {}
