@@ -22,7 +22,7 @@ from psycopg2.extras import execute_values
 
 from bench.support.subprocesses import logged
 from chassis.messaging import event_history
-from chassis.relay.publisher import connection_parameters
+from chassis.relay.event_loop import connection_parameters
 from cli.local import database
 from cli.local.platform import Platform
 from onehall.contracts import topology

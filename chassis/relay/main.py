@@ -98,7 +98,7 @@ class Relay:
                     return
             # each term fails at once while the broker is down, which is just when the backlog grows. So it is measured
             # first, and shown until another relay leads or the database fails
-            statusz.show_measurement(statusz.UNSENT, store.backlog()[0])
+            statusz.show_measurement(statusz.UNSENT, store.backlog().unsent)
             dependency_health.mark_up(dependency_health.DATABASE)
             self._publish(store)
         finally:

@@ -19,8 +19,9 @@ from chassis.messaging import broker_topology
 from chassis.observability import dependency_health, metrics, statusz
 from chassis.relay.consumer_progress import QUIET_POLLS
 from chassis.relay.dead_letter_requests import QueueRequestHandler
+from chassis.relay.event_loop import connection_parameters
 from chassis.relay.management_api import Management
-from chassis.relay.publisher import Publisher, connection_parameters
+from chassis.relay.publisher import Publisher
 from chassis.relay.rebinder import Rebinder
 from chassis.relay.replay_store import ReplayStore
 from chassis.relay.replayer import Replayer

@@ -6,7 +6,7 @@ from __future__ import annotations
 import logging
 import time
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 import psycopg2
 
@@ -45,6 +45,13 @@ _READ = "EXECUTE read_unsent (%s, %s)"
 _BACKLOG = (
     "SELECT count(*), coalesce(extract(epoch FROM now() - min(created_at)), 0) FROM outbox WHERE position IS NULL"
 )
+
+
+class Backlog(NamedTuple):
+    """How many events were not published yet, and the age of the oldest one."""
+
+    unsent: int
+    oldest_seconds: float
 
 
 class OutboxStore:
@@ -116,11 +123,10 @@ class OutboxStore:
             self._change, self._waits_since = change, time.monotonic()
         return change is not None and time.monotonic() - self._waits_since > MAX_WAIT_SECONDS
 
-    def backlog(self) -> tuple[int, float]:
-        """Return how many events were not published yet, and the age of the oldest one in seconds."""
+    def backlog(self) -> Backlog:
         self._cursor.execute(_BACKLOG)
         count, age = self._fetch_one()
-        return int(count), float(age)
+        return Backlog(int(count), float(age))
 
     def close(self) -> None:
         self._connection.close()

@@ -23,7 +23,7 @@ from chassis.messaging import dead_letters, management_api
 from chassis.net import amqp_tls, ca_bundle, proxy_transport
 from chassis.observability import span_export
 from chassis.observability.tracing_settings import TracingSettings
-from chassis.relay.publisher import connection_parameters
+from chassis.relay.event_loop import connection_parameters
 from chassis.webhooks import sender, ssrf_guard
 from chassis.webhooks.queue_consumer import WebhookConsumer
 from gateway.files.store import FileStore
