@@ -126,22 +126,18 @@ class Subscriber:
             self._feed.acknowledge(delivery)
             return
         key = envelope.id if delivery.replay is None else f"{delivery.replay}/{envelope.id}"
-        is_known = self._retry_during_outage(envelope, lambda: self._is_handled(envelope, key))
-        if is_known:
+        is_handled = self._retry_during_outage(envelope, lambda: self._is_handled(envelope, key))
+        if is_handled is None:
+            # the subscriber was stopped during an outage, so the broker delivers the event again
+            return
+        if is_handled:
             self._feed.acknowledge(delivery)
-        elif is_known is not None:
-            self.replay = delivery.replay
-            self._handle(delivery, envelope, key, handler)
-
-    def _is_handled(self, envelope: Envelope, key: str) -> bool:
-        # a department's own `Dedupe` may return anything, also None, but for the caller None means that the subscriber
-        # was stopped
-        return bool(call_to_completion("dedupe.contains", self._dedupe.contains, envelope.source, key))
-
-    def _record_handled(self, envelope: Envelope, key: str) -> None:
-        call_to_completion("dedupe.add", self._dedupe.add, envelope.source, key)
+            return
+        self.replay = delivery.replay
+        self._handle(delivery, envelope, key, handler)
 
     def _handle(self, delivery: Delivery, envelope: Envelope, key: str, handler: Handler) -> None:
+        """Call the handler until it succeeds, or the event is given up."""
         failures = waits = 0
         while True:
             try:
@@ -158,27 +154,34 @@ class Subscriber:
                     self._last_logged = ""
                     _LOG.exception("%s %s: attempt %d failed", envelope.type, envelope.id, failures)
                     if failures == self._max_attempts:
-                        _LOG.error(
-                            "gave up the event %s %s of %s; %s",
-                            envelope.type,
-                            envelope.id,
-                            envelope.subject,
-                            self._advice,
-                        )
-                        self._feed.reject(delivery)
+                        self._give_up(delivery, envelope)
                         return
                     pause = self._backoff_after(failures)
             else:
-                # acknowledge the event even if the record of handled events could not be written, because it was
-                # handled
-                self._retry_during_outage(envelope, lambda: self._record_handled(envelope, key))
-                self._last_logged = ""
-                self._feed.acknowledge(delivery)
+                self._finish(delivery, envelope, key)
                 return
             # return without acknowledging the event if the subscriber was stopped or the connection was lost. The
             # broker then delivers the event again
             if self._stopping.wait(pause) or not delivery.is_current:
                 return
+
+    def _finish(self, delivery: Delivery, envelope: Envelope, key: str) -> None:
+        """Record that the event was handled, and acknowledge it even if the subscriber is stopped before that works."""
+        self._retry_during_outage(envelope, lambda: self._record_handled(envelope, key))
+        self._last_logged = ""
+        self._feed.acknowledge(delivery)
+
+    def _give_up(self, delivery: Delivery, envelope: Envelope) -> None:
+        _LOG.error("gave up the event %s %s of %s; %s", envelope.type, envelope.id, envelope.subject, self._advice)
+        self._feed.reject(delivery)
+
+    def _is_handled(self, envelope: Envelope, key: str) -> bool:
+        # a department's own `Dedupe` may return anything, also None, but for the caller None means that the subscriber
+        # was stopped
+        return bool(call_to_completion("dedupe.contains", self._dedupe.contains, envelope.source, key))
+
+    def _record_handled(self, envelope: Envelope, key: str) -> None:
+        call_to_completion("dedupe.add", self._dedupe.add, envelope.source, key)
 
     def _retry_during_outage(self, envelope: Envelope, call: Callable[[], ResultT]) -> ResultT | None:
         """Call a function that reads or writes the record of handled events, and return its result.
