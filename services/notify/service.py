@@ -42,6 +42,7 @@ from services.notify.escalations import digests as escalation_digests
 from services.notify.escalations import unstaffed_offices
 from services.notify.escalations.digests import Mornings
 from services.notify.gateway_api_client import ApiUnavailable
+from services.notify.handlers import accounts, applicants, citizens, staff
 from services.notify.kinds import table as kinds
 from services.notify.kinds import topics
 from services.notify.letters import queries as letters
@@ -61,11 +62,11 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event(*kinds.OF_CASES)
     def on_case_event(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_applicant(session, envelope)
+        applicants.notify_applicant(session, envelope)
 
     @on_event(*kinds.OF_RATINGS)
     def on_rectification(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_rater(session, envelope)
+        citizens.notify_rater(session, envelope)
 
     @on_event("rectification.escalated")
     def on_rectification_escalated(self, session: Session, envelope: Envelope) -> None:
@@ -81,7 +82,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event(*kinds.OF_MESSAGES)
     def on_message_event(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_writer(session, envelope)
+        citizens.notify_writer(session, envelope)
 
     @on_event(
         *("work.given", "work.basis-lost", "work.escalating", "work.escalated"),
@@ -101,11 +102,11 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event("work.item-review-wanted")
     def on_item_review_wanted(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_reviewer(session, envelope)
+        staff.notify_reviewer(session, envelope)
 
     @on_event("work.item-review-ended")
     def on_item_review_ended(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_of_review(session, envelope)
+        staff.notify_of_review(session, envelope)
 
     @on_event("work.staff-added")
     def on_staff_added(self, session: Session, envelope: Envelope) -> None:
@@ -121,7 +122,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event("work.shared")
     def on_work_shared(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_of_shared(session, envelope)
+        staff.notify_of_shared(session, envelope)
 
     @timer(interval=30, wakes_on="escalations")
     def tell_of_escalations(self) -> None:
@@ -146,7 +147,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event(*kinds.REMINDERS)
     def on_reminder(self, session: Session, envelope: Envelope) -> None:
-        commands.remind(session, envelope)
+        citizens.remind(session, envelope)
 
     @timer(interval=15)
     def report_reached(self) -> bool:
@@ -164,42 +165,42 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event(*kinds.OF_ITEMS)
     def on_item_event(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_of_item(session, envelope)
+        citizens.notify_of_item(session, envelope)
 
     @on_event("record.read-at-counter")
     def on_record_read_at_counter(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_of_record(session, envelope)
+        citizens.notify_of_record(session, envelope)
 
     @on_event("company.stated")
     def on_company_stated(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_stated_company(session, envelope)
+        citizens.notify_stated_company(session, envelope)
 
     @on_event(*kinds.OF_DRAFTS)
     def on_draft_event(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_of_draft(session, envelope)
+        citizens.notify_of_draft(session, envelope)
 
     @on_event("account.registered")
     def on_account_registered(self, session: Session, envelope: Envelope) -> None:
-        commands.welcome(session, envelope)
+        accounts.welcome(session, envelope)
 
     @on_event(*kinds.OF_ACCOUNTS)
     def on_account_event(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_account(session, envelope)
+        accounts.notify_account(session, envelope)
 
     @on_event("account.security-changed")
     def on_security_changed(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_owner(session, envelope)
+        accounts.notify_owner(session, envelope)
 
     # `at_once`, because this locks rows that other events change for the same person
     @on_event("account.closed", at_once=True)
     def on_account_closed(self, session: Session, envelope: Envelope) -> None:
-        commands.forget_recipient(session, envelope)
+        accounts.forget_recipient(session, envelope)
 
     # `applicant.joined` is handled after all other events of the case, so no notification for the previous applicant
     # comes later
     @on_event("accounts.joined", "applicant.joined", at_once=True)
     def on_joined(self, session: Session, envelope: Envelope) -> None:
-        commands.join_recipient(session, envelope)
+        accounts.join_recipient(session, envelope)
 
     @on_event("company.changed", at_once=True)
     def on_company_changed(self, session: Session, envelope: Envelope) -> None:
@@ -211,7 +212,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event("code.issued", at_once=True)
     def on_code_issued(self, session: Session, envelope: Envelope) -> None:
-        commands.send_code(session, envelope)
+        accounts.send_code(session, envelope)
 
     @rpc
     def list_inbox(self, cursor: str | None = None, limit: int = 20) -> dict[str, Any]:

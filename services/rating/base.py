@@ -15,7 +15,7 @@ from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
 from chassis.keys.service_key import ServiceKey
 from chassis.keys.settings import keys_in
-from chassis.messaging import outbox
+from chassis.messaging import successor_routing
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM, Actor
@@ -52,7 +52,7 @@ class RatingBase(RegionalService):
 
     def _transaction(self, session: Session, actor: Actor) -> Transaction:
         calendars = published(self.settings.calendar_file)
-        outbox.route_to_successors(session, self.places.successors)
+        successor_routing.route_to_successors(session, self.places.successors)
         handovers = COPY.handover_history or HandoverHistory()
         return Transaction(
             session,

@@ -19,7 +19,7 @@ from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
 from services.rating import default_ratings, diagnostics, nightly_jobs, queries
 from services.rating.base import rpc_in_transaction
-from services.rating.encounters import case_rating_commands
+from services.rating.encounters import case_rating_commands, invitations
 from services.rating.encounters import commands as encounter_commands
 from services.rating.encounters.service import EncounterEntrypoints
 from services.rating.feedback_tickets import commands as tickets
@@ -72,13 +72,13 @@ class RatingService(
     @on_event("case.closed")
     def on_case_closed(self, session: Session, envelope: Envelope) -> None:
         tx = self.within(session)
-        case_rating_commands.invite_to_rate(tx, envelope)
+        invitations.invite_to_rate(tx, envelope)
         # do this last, because a rating also locks the row of the invitation before the encounter
         encounter_commands.save_encounter(tx, envelope)
 
     @on_event("case.reopened")
     def on_case_reopened(self, session: Session, envelope: Envelope) -> None:
-        case_rating_commands.wait_for_decision(self.within(session), envelope)
+        invitations.wait_for_decision(self.within(session), envelope)
 
     @on_event("staff.appointed", "staff.left", at_once=True)
     def on_staff_changed(self, session: Session, envelope: Envelope) -> None:
@@ -107,9 +107,9 @@ class RatingService(
     def on_default_due(self, session: Session, due: Due) -> None:
         default_ratings.count_unrated(self.within(session), due)
 
-    @on_due(case_rating_commands.REMINDER)
+    @on_due(invitations.REMINDER)
     def on_reminder_due(self, session: Session, due: Due) -> None:
-        case_rating_commands.remind_to_rate(self.within(session), due)
+        invitations.remind_to_rate(self.within(session), due)
 
     @on_due(nightly_jobs.NIGHT)
     def on_night(self, session: Session, due: Due) -> None:

@@ -12,7 +12,7 @@ from chassis.db.database import Session
 from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
 from chassis.keys.service_key import ServiceKey
-from chassis.messaging import outbox
+from chassis.messaging import successor_routing
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM, Actor
@@ -114,7 +114,7 @@ class CasesBase(RegionalService):
 
     def _transaction(self, session: Session, actor: Actor, read_catalogue: Callable[[], Catalogue]) -> Transaction:
         city = CITY.within(session, self.settings)
-        outbox.route_to_successors(session, city.places.successors)
+        successor_routing.route_to_successors(session, city.places.successors)
         return Transaction(
             session=session,
             actor=actor,

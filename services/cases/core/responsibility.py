@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple, Protocol
 
 from chassis.db.database import Session
-from chassis.messaging import outbox
+from chassis.messaging import successor_routing
 from onehall.contracts.events import CaseEvent, CaseTransferred
 from onehall.contracts.successors import HandoverHistory
 
@@ -30,7 +30,7 @@ class Responsible(NamedTuple):
 
 def find_current(session: Session, work: Placed) -> str:
     """Return the department to record as responsible for what happens now."""
-    return outbox.get_successors(session).current(work.department, work.region, work.item)
+    return successor_routing.get_successors(session).current(work.department, work.region, work.item)
 
 
 def with_responsible(session: Session, event: CaseEvent) -> CaseEvent:

@@ -26,8 +26,8 @@ from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import queries as draft_queries
 from services.cases.filing.drafts.domain import TTL
-from services.notify import commands as notify_commands
 from services.notify import store as notify_store
+from services.notify.handlers.accounts import join_recipient
 from services.notify.queries import list_inbox
 from services.rating.encounters import commands as encounter_commands
 from services.rating.messages import submission
@@ -148,12 +148,12 @@ def test_inbox_notifications_move_to_the_remaining_account(notify_database, dupl
         notify_store.add_notification(session, notice, ["inbox", "mail"])
         event = ApplicantJoined(str(uuid.uuid4()), number, ITEM, duplicate.subject, person.subject)
         for envelope in (joined(duplicate, person), envelope_of(event)):
-            notify_commands.join_recipient(session, envelope)
+            join_recipient(session, envelope)
         assert [row.number for row in list_inbox(session, person.subject, None, 20).rows] == [number]
         assert list_inbox(session, duplicate.subject, None, 20).rows == []
         # a replay sends all events again
         notify_store.add_notification(session, notice, ["inbox", "mail"])
-        notify_commands.join_recipient(session, envelope_of(event))
+        join_recipient(session, envelope_of(event))
         assert [row.number for row in list_inbox(session, person.subject, None, 20).rows] == [number]
         assert list_inbox(session, duplicate.subject, None, 20).rows == []
 

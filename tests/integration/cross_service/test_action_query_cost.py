@@ -11,7 +11,7 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseSubmitted
 from services.cases.core.handling import assignable_officers
 from services.cases.filing.drafts import commands as drafts
-from services.notify.commands import notify_applicant
+from services.notify.handlers.applicants import notify_applicant
 from services.rating.encounters.commands import save_encounter
 from tests.support.cases.driver import CLERK, OFFICER, Driver
 from tests.support.checks.sql_counter import counting

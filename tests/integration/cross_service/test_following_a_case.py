@@ -13,7 +13,8 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.integrations.case_trace import load_case_events
-from services.notify import commands, delivery_tracking
+from services.notify import delivery_tracking
+from services.notify.handlers.applicants import notify_applicant
 from services.rating import queries
 from tests.support.cases.driver import Driver
 from tests.support.cases.joint import Birth
@@ -140,7 +141,7 @@ def test_page_and_command_read_the_same_and_name_nobody(
         inbox.receive(of_rating, accepted, lambda *_: None)
         progress = queries.get_case_progress(SimpleNamespace(actor=OPERATOR, session=of_rating), number)
     with notify_database.transaction() as of_notify:
-        inbox.receive(of_notify, submitted, commands.notify_applicant)
+        inbox.receive(of_notify, submitted, notify_applicant)
         of_notify.execute(
             text(
                 "INSERT INTO messages (id, event_id, event, recipient, number, at)"

@@ -12,9 +12,11 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.events import CaseSubmitted, RatingInvited, RectificationAnswered
-from services.notify import commands, delivery_receipts, delivery_tracking, store
+from services.notify import delivery_receipts, delivery_tracking, store
 from services.notify.channels.base import Receipt
 from services.notify.domain import MAIL
+from services.notify.handlers.applicants import notify_applicant
+from services.notify.handlers.citizens import notify_rater
 from services.notify.sender import store as deliveries
 from services.notify.sender.delivery_attempt_types import Outcome
 from tests.support.servers.command_line import call_command
@@ -32,7 +34,7 @@ class NotifiedCitizen:
         self.wang = Actor(subject=f"wang-{uuid.uuid4()}", client="web")
         event = CaseSubmitted(self.number, "elderly-card", "civil-affairs", "330100", "benefit", self.wang.subject)
         with database.transaction() as session:
-            commands.notify_applicant(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "citizen", event))
+            notify_applicant(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "citizen", event))
 
     def list(self, actor, case=None):
         with self.database.transaction() as session:
@@ -82,7 +84,7 @@ def test_who_acts_for_a_citizen_sees_nothing_that_was_sent_about_ratings(citizen
     invited = RatingInvited(*about, "benefit", citizen.wang.subject)
     answered = RectificationAnswered("r", *about, citizen.wang.subject)
     with citizen.database.transaction() as session:
-        for handler, event in ((commands.notify_applicant, invited), (commands.notify_rater, answered)):
+        for handler, event in ((notify_applicant, invited), (notify_rater, answered)):
             handler(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "system", event))
         seen = {
             actor.act: {

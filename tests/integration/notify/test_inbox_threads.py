@@ -12,8 +12,9 @@ from chassis.db.database import Database
 from onehall.contracts import security
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseAccepted, CaseApproved, CaseSubmitted, CorrectionRequested
-from services.notify import commands, inbox_threads, store
+from services.notify import inbox_threads, store
 from services.notify.domain import INBOX
+from services.notify.handlers.applicants import notify_applicant
 from tests.support.checks.sql_counter import counting
 
 AT = datetime(2026, 12, 1, 8, tzinfo=UTC)
@@ -35,7 +36,7 @@ class Inbox:
     def handle_event(self, event: Any) -> None:
         self.now += timedelta(hours=1)
         with self.database.transaction() as session:
-            commands.notify_applicant(session, Envelope(str(uuid.uuid4()), 1, self.now, "web", "citizen", event))
+            notify_applicant(session, Envelope(str(uuid.uuid4()), 1, self.now, "web", "citizen", event))
 
     def warn(self, change: str) -> None:
         self.now += timedelta(hours=1)

@@ -34,6 +34,9 @@ from onehall.contracts.events import (
     RatingInvited,
 )
 from services.notify import commands, queries, store
+from services.notify.handlers.accounts import welcome
+from services.notify.handlers.applicants import notify_applicant
+from services.notify.handlers.citizens import notify_of_draft
 from services.notify.preferences import commands as preference_commands
 
 AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
@@ -55,7 +58,7 @@ def case_event(actor: Actor, kind: type[CaseEvent] = CaseSubmitted, number: str 
 def notify(database: Database, *envelopes: Envelope) -> None:
     for each in envelopes:
         with database.transaction() as session:
-            commands.notify_applicant(session, each)
+            notify_applicant(session, each)
 
 
 def inbox(database: Database, actor: Actor, cursor: str | None = None, limit: int = 20) -> dict[str, Any]:
@@ -194,7 +197,7 @@ def test_evidence_shared_by_parts_of_a_joint_case_is_not_notified_per_part(
 
 def test_rollback_leaves_no_message(notify_database: Database, wang: Actor) -> None:
     with notify_database.transaction() as session:
-        commands.notify_applicant(session, envelope(case_event(wang)))
+        notify_applicant(session, envelope(case_event(wang)))
         session.rollback()
     assert inbox(notify_database, wang)["items"] == []
     assert deliveries(notify_database, wang) == []
@@ -202,7 +205,7 @@ def test_rollback_leaves_no_message(notify_database: Database, wang: Actor) -> N
 
 def test_a_new_account_is_welcomed_in_the_inbox_only(notify_database: Database, wang: Actor) -> None:
     with notify_database.transaction() as session:
-        commands.welcome(session, envelope(AccountRegistered(wang.subject)))
+        welcome(session, envelope(AccountRegistered(wang.subject)))
     [message] = inbox(notify_database, wang)["items"]
     assert message["subject"]["en"] == "Welcome to the service hall"
     assert message["number"] is None
@@ -318,7 +321,7 @@ def test_draft_notice_is_deduplicated_and_leaves_no_cursor(notify_database: Data
     notice = envelope(DraftExpiring(str(uuid.uuid4()), "d-1", "elderly-card", wang.subject))
     for _ in range(2):
         with notify_database.transaction() as session:
-            inbox_of_events.receive(session, notice, commands.notify_of_draft)
+            inbox_of_events.receive(session, notice, notify_of_draft)
     assert len(inbox(notify_database, wang)["items"]) == len(deliveries(notify_database, wang)) == 1
     cursor = text("SELECT count(*) FROM inbox_cursor WHERE subject = :subject")
     with notify_database.transaction() as session:
@@ -329,7 +332,7 @@ def test_the_notice_of_a_withdrawal_names_the_successor(notify_database: Databas
     with notify_database.transaction() as session:
         for successor in ("-", "new"):
             notice = envelope(DraftItemWithdrawn(str(uuid.uuid4()), "d-1", "old", wang.subject, successor))
-            inbox_of_events.receive(session, notice, commands.notify_of_draft)
+            inbox_of_events.receive(session, notice, notify_of_draft)
         page = queries.list_inbox(session, wang.subject, None, 20)
     shown = {
         each["page"]: each for each in queries.present_inbox(page, lambda item: {"en": f"{item} card"}, "")["items"]

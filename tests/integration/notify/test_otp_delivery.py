@@ -25,6 +25,7 @@ from onehall.contracts.events import CodeIssued, SecurityChanged
 from services.notify import commands, store
 from services.notify.deliveries import NOTIFICATION
 from services.notify.gateway_api_client import ApiUnavailable
+from services.notify.handlers.accounts import notify_owner, send_code
 from services.notify.locales import LOCALES
 from services.notify.otp_client import AddressTaken, Code, CodeClient, MandateRequest
 from services.notify.preferences import commands as preferences
@@ -103,7 +104,7 @@ class OtpHarness(Office):
 
     def handle_event(self, envelope: Envelope) -> None:
         with self.database.transaction() as session:
-            commands.send_code(session, envelope)
+            send_code(session, envelope)
 
 
 @pytest.fixture
@@ -420,7 +421,7 @@ def test_messages_are_in_the_language_in_which_the_account_was_recovered(post, l
     event = SecurityChanged(owner, security.PASSWORD_RECOVERED, uuid.uuid4().hex, language=language)
     with post.database.transaction() as session:
         commands.set_preferences(session, Actor(owner, "web"), {"locale": "en", "channels": ["mail"]})
-        commands.notify_owner(session, Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event))
+        notify_owner(session, Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event))
         assert preferences.get(session, owner, "Asia/Shanghai")["locale"] == expected
 
 
@@ -433,7 +434,7 @@ def test_security_notice_reaches_inbox_mail_phone_and_previous_email(post, mail)
     for _ in range(2):
         with post.database.transaction() as session:
             commands.set_preferences(session, Actor(owner, "web"), {"locale": "en", "channels": ["mail"]})
-            commands.notify_owner(session, envelope)
+            notify_owner(session, envelope)
     sources = {"mail": NoticeApi("mail"), "sms": NoticeApi("sms")}
     for source in sources.values():
         source.answer[alert] = details | {"addresses": addresses}

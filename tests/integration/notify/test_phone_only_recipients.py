@@ -15,9 +15,10 @@ import pytest
 from chassis.db.database import Database
 from cli.local.fakes import sms_provider
 from onehall.contracts.envelope import Envelope
-from services.notify import commands, store
+from services.notify import store
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import NOTIFICATION_CHANNELS
+from services.notify.handlers.citizens import notify_of_record
 from services.notify.rendering import CaseState, Topic
 from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.delivery_attempt_types import Claim
@@ -118,7 +119,7 @@ def test_a_clerks_reading_of_a_record_is_announced_with_a_link_to_the_access_log
     event["data"]["account"] = "nobody"
     post.directory.phone = "+8613800000001"
     with post.database.transaction() as session:
-        commands.notify_of_record(session, Envelope.from_json(json.dumps(event)))
+        notify_of_record(session, Envelope.from_json(json.dumps(event)))
     post.send(post.replica)
     [message] = post.sms.messages()
     assert "查詢了您的個人記錄" in message["text"]

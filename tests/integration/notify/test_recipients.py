@@ -12,6 +12,7 @@ from onehall.contracts.events import CaseSubmitted, CompanyChanged, CompanyMembe
 from services.notify import commands, deliveries, inbox_threads, queries, recipients, store
 from services.notify.applicant_reached_reports import report_changes
 from services.notify.domain import NOTIFICATION_CHANNELS
+from services.notify.handlers.applicants import notify_applicant
 from services.notify.sender.store import claim
 
 COMPANY, REQUEST, NUMBER = "company:1", "case.correction-requested", "2026120100000001"
@@ -153,7 +154,7 @@ def test_a_failed_letter_falls_back_to_the_members_who_wanted_only_letters(compa
 def test_the_handler_of_a_bundle_hears_of_its_parts_and_not_of_the_service_alone(company):
     company.change("a", items="shop")
     for number, joint, bundle in (("first", "9", "shop"), ("later", "9", "-"), ("alone", "-", "-")):
-        company.handle(commands.notify_applicant, CaseSubmitted(number, "food", "-", "-", "-", COMPANY, joint, bundle))
+        company.handle(notify_applicant, CaseSubmitted(number, "food", "-", "-", "-", COMPANY, joint, bundle))
         company.notify(number=number)
     assert company.sql("SELECT number FROM deliveries WHERE recipient = 'a' AND channel = 'mail'") == ["first", "later"]
 

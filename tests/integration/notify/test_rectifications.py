@@ -18,10 +18,11 @@ from onehall.contracts.events import (
     RectificationEscalated,
     RectificationSettled,
 )
-from services.notify import commands, queries
+from services.notify import queries
 from services.notify.contact_and_case_client import Directory
 from services.notify.escalations import commands as escalations
 from services.notify.escalations.digests import Mornings
+from services.notify.handlers.citizens import notify_rater
 
 AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 HALL = "https://hall.example"
@@ -42,7 +43,7 @@ def inbox(notify_database):
     return list_inbox
 
 
-def handle(database, event, handler=commands.notify_rater, times=2):
+def handle(database, event, handler=notify_rater, times=2):
     envelope = Envelope(str(uuid.uuid4()), 3, AT, "web", "officer", event)
     for _ in range(times):
         with database.transaction() as session:

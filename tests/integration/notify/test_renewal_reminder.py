@@ -8,8 +8,9 @@ import pytest
 from chassis.util import clock
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CertificateEnding
-from services.notify import commands, queries
+from services.notify import queries
 from services.notify.domain import MAIL, SMS
+from services.notify.handlers.citizens import remind
 from services.notify.rendering import CaseState
 from tests.support.notify.recipients import BASE_URL, Town
 
@@ -41,7 +42,7 @@ def test_the_reminder_names_the_deadline(notify_database, town, renew_by, words)
         )
         event = CertificateEnding(str(uuid.uuid4()), number, "elderly-card", person, "2099-03-01", renew_by)
         with notify_database.transaction() as session:
-            commands.remind(session, Envelope(str(uuid.uuid4()), 1, clock.now(), "-", "system", event))
+            remind(session, Envelope(str(uuid.uuid4()), 1, clock.now(), "-", "system", event))
     town.deliver()
     with notify_database.transaction() as session:
         inbox = queries.list_inbox(session, people[0], None, 20)

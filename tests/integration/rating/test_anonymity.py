@@ -20,7 +20,7 @@ from chassis.util import request_context
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import CaseAlreadyRated, NotFound, RatingStands
 from services.rating import queries
-from services.rating.encounters import anonymous_author_access, case_rating_commands
+from services.rating.encounters import anonymous_author_access, invitations
 from services.rating.rectifications import anonymous_follow_up
 from services.rating.rectifications import commands as rectifications
 from services.rating.texts.tables import ANONYMOUS_RATINGS
@@ -403,9 +403,7 @@ def test_who_has_rated_is_reminded_like_who_has_not(city):
     rater, other = city.cases[:2]
     city.rate(rater)
     with city.database.transaction() as session:
-        planned = session.execute(
-            text("SELECT key FROM schedule WHERE name = :name"), {"name": case_rating_commands.REMINDER}
-        )
+        planned = session.execute(text("SELECT key FROM schedule WHERE name = :name"), {"name": invitations.REMINDER})
         assert {rater.number, other.number} <= set(planned.scalars())
 
 

@@ -17,7 +17,7 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import CaseAlreadyRated, CaseNotClosed, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.events import CaseClosed
 from services.rating import queries
-from services.rating.encounters import case_rating_commands
+from services.rating.encounters import case_rating_commands, invitations
 from services.rating.statistics.queries import get_released
 from tests.support.rating.nightly_jobs import NIGHT, pass_night
 from tests.support.rating.transactions import rating_transaction
@@ -66,7 +66,7 @@ def close(rating_database):
         closed = CaseClosed(**fields, decision="approved")
         envelope = Envelope(id="e", sequence=4, time=NOW, channel="web", actor="officer", data=closed)
         with rating_database.transaction() as session:
-            case_rating_commands.invite_to_rate(rating_transaction(session, now=NOW), envelope)
+            invitations.invite_to_rate(rating_transaction(session, now=NOW), envelope)
 
     return handle_case_closed
 
@@ -140,9 +140,9 @@ def wait(rating_database):
         """Let this much time pass, and send the reminders that are due then, as the service does."""
 
         def remind(session, due):
-            case_rating_commands.remind_to_rate(rating_transaction(session, now=NOW + time), due)
+            invitations.remind_to_rate(rating_transaction(session, now=NOW + time), due)
 
-        while job_scheduler.run_due(rating_database, "rating", case_rating_commands.REMINDER, remind, NOW + time):
+        while job_scheduler.run_due(rating_database, "rating", invitations.REMINDER, remind, NOW + time):
             pass
 
     return wait

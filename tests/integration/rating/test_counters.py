@@ -16,7 +16,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import CaseAlreadyRated
 from onehall.contracts.events import CaseClosed
-from services.rating.encounters import case_rating_commands
+from services.rating.encounters import case_rating_commands, invitations
 from services.rating.encounters.commands import save_encounter
 from services.rating.feedback_tickets.domain import RECTIFICATION, Ticket
 from services.rating.rating_record import Opinion
@@ -145,7 +145,7 @@ def test_counting_a_case_and_its_rating_is_idempotent(rating_database, departmen
     for _ in range(2):
         with rating_database.transaction() as session:
             tx = rating_transaction(session, now=NOW)
-            case_rating_commands.invite_to_rate(tx, closed)
+            invitations.invite_to_rate(tx, closed)
             save_encounter(tx, closed)
     for score in (2, 5):
         try:

@@ -11,7 +11,7 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from services.rating import default_ratings
-from services.rating.encounters.case_rating_commands import REMINDER
+from services.rating.encounters.invitations import REMINDER
 from services.rating.settings import RatingSettings
 from services.rating.statistics.queries import get_figures
 from tests.support.rating.encounters import MORNING, Case

@@ -16,7 +16,7 @@ from pika.exceptions import ChannelClosedByBroker
 
 from cli.local.platform import Platform
 from onehall.contracts import filters, topology
-from services.notify.commands import JOINT_FILINGS
+from services.notify.handlers.applicants import JOINT_FILINGS
 from tests.support.servers.processes import wait_until
 
 SETTLE_SECONDS = 180

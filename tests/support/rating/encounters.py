@@ -9,8 +9,8 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import EVENT_OF_TYPE
 from services.rating.encounters import commands, queries
-from services.rating.encounters.case_rating_commands import invite_to_rate, wait_for_decision
 from services.rating.encounters.coercion_flags import Origin
+from services.rating.encounters.invitations import invite_to_rate, wait_for_decision
 from tests.support.rating.transactions import rating_transaction
 
 MORNING = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from chassis.messaging import outbox
+from chassis.messaging import successor_routing
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.catalogue import handovers
 from services.cases.core.transaction import Transaction
@@ -33,7 +33,7 @@ def deliver(tx: Transaction, claimed: ClaimedQuestion, answer: Answer) -> bool:
     if answer.listed:
         return _deliver_list(tx, *found, answer)
     # the worker has no copy of the city, from which the service's transactions know who has inherited a case
-    outbox.route_to_successors(tx.session, handovers.load(tx.session).successors)
+    successor_routing.route_to_successors(tx.session, handovers.load(tx.session).successors)
     try:
         evidence_commands.take_answer(tx, claimed.evidence, _given(answer, tx.now))
     except (ActionNotAllowed, NotPermitted, NotFound):

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.domain import city_replica
-from chassis.messaging import outbox
+from chassis.messaging import outbox, successor_routing
 from chassis.migrate import migrate
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
@@ -64,7 +64,7 @@ class City(CountedDepartment):
         handovers.save(self.session, handovers.Handovers(self.successors))
         self.run("UPDATE handover_periods SET since = :at WHERE department = :d", at=NOW - HOUR, d=self.name)
         if is_recorded:
-            outbox.route_to_successors(self.session, self.successors)
+            successor_routing.route_to_successors(self.session, self.successors)
 
     def forget_responsible(self):
         """Leave the history as release 0.6 writes it."""
@@ -106,9 +106,9 @@ class City(CountedDepartment):
 @pytest.fixture
 def city(cases_database):
     with cases_database.transaction() as session:
-        outbox.route_to_successors(session, Successors())
+        successor_routing.route_to_successors(session, Successors())
         yield City(session)
-        outbox.route_to_successors(session, Successors())
+        successor_routing.route_to_successors(session, Successors())
         session.rollback()
 
 

@@ -23,7 +23,7 @@ from onehall.contracts.actors import SYSTEM
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.events import RatingReminded
-from services.rating.encounters import case_rating_commands
+from services.rating.encounters import invitations
 from tests.support.fakes.trace_collector import collecting
 from tests.support.servers.processes import SLOW, running, wait_until
 
@@ -225,7 +225,7 @@ def test_a_running_service_is_woken_when_the_time_has_come(servers, rating_datab
     """The timer of this service never runs by itself, so only the poll of the schedule can have woken it."""
     [key] = keys(1)
     with rating_database.transaction() as session:
-        job_scheduler.at(session, NOW, case_rating_commands.REMINDER, key, {})
+        job_scheduler.at(session, NOW, invitations.REMINDER, key, {})
 
     def is_done() -> bool:
         with rating_database.transaction() as session:

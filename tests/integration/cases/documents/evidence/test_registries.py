@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy import text, update
 
 from chassis.crypto.encryption import DataCipher
-from chassis.messaging import outbox
+from chassis.messaging import successor_routing
 from chassis.webhooks.retry_policy import MAX_FAILURES, CircuitBreaker
 from cli.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, EvidenceRegister
 from cli.local.fakes.population_registry import Register
@@ -78,7 +78,7 @@ def test_an_answer_about_an_inherited_case_names_the_successor_as_responsible(ha
         is_taken = deliver(tx, question, answer)
         for table in ("successors", "handover_periods"):
             tx.session.execute(text(f"DELETE FROM {table} WHERE successor = 'heir'"))  # noqa: S608
-        outbox.route_to_successors(tx.session, NO_SUCCESSORS)
+        successor_routing.route_to_successors(tx.session, NO_SUCCESSORS)
         return is_taken
 
     monkeypatch.setattr("tests.support.cases.registries.deliver", deliver_after_merger)

@@ -1,0 +1,1 @@
+"""Turns events into notifications, with one module for each group of recipients."""
