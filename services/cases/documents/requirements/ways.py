@@ -93,7 +93,21 @@ class Facts:
 @dataclass(frozen=True, slots=True, eq=False)
 class Way:
     """A way provides a document if its `rule` allows that, and if `sql` or `find` has a record of it. A way with
-    neither needs no record."""
+    neither needs no record.
+
+    `sql` selects the application's key (`owner`), the document's code, and the time at which the document was provided.
+    It reads the table `asked`, which has a row for each draft, case or joint case, with these columns:
+
+    - `owner`: return it unchanged.
+    - `draft`, `number`, `joint`: the draft's id, the case number and the joint case, or NULL.
+    - `applicant`, `item`: the applicant, and the item's code.
+    - `filed_at`: the time of filing, or the current time for a draft. Compare times with this column, so that later
+      cases do not change an old case's checklist.
+
+    The SQL takes no parameters. It needs an index, because the worklist runs it for a whole page of cases. It does not
+    run for somebody who has booked a visit without starting an application. A joint case has its own document codes,
+    which can differ from those of its parts. To read the case's history, copy `SEEN`, which skips undone entries.
+    """
 
     name: str
     category: Category
