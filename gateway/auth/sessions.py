@@ -180,6 +180,19 @@ class CookieCipher:
 
 
 @dataclass(frozen=True, slots=True)
+class ServingClerk:
+    """What the staff's frame shows of the clerk during a visit. `roles` choose its links, and give no right."""
+
+    name: str
+    roles: frozenset[str]
+    account: str
+
+
+def _hash_account(subject: str) -> str:
+    return hashlib.sha256(f"onehall.device.{subject}".encode()).hexdigest()[:32]
+
+
+@dataclass(frozen=True, slots=True)
 class Visitor:
     """The person who uses the pages. During a visit at the counter, `actor` is the citizen, for whom a clerk acts."""
 
@@ -205,6 +218,8 @@ class Visitor:
     """Whether the visitor's identity is verified, or `None` if that is unknown."""
     token_expires_at: datetime | None = None
     """When the access token of a web session expires, unless `identity` renews it."""
+    clerk: ServingClerk | None = None
+    """Who acts for the visitor during a visit at the counter."""
 
     @property
     def memberships(self) -> list[dict[str, Any]]:
@@ -230,7 +245,7 @@ class Visitor:
     def account(self) -> str:
         """An opaque id of the account for scripts, which reveals nothing about it. If several people use one device,
         the app separates by this id what each of them has typed."""
-        return hashlib.sha256(f"onehall.device.{self.actor.subject}".encode()).hexdigest()[:32]
+        return _hash_account(self.actor.subject)
 
 
 @dataclass(frozen=True, slots=True)
@@ -364,6 +379,8 @@ class Visits:
         except (SessionEnded, TokenRefused):
             self._visits.forget(secret)
             return None
+        # Version skew with 0.9: its `identity` does not describe the clerk.
+        clerk = visit.get("clerk", {"name": "", "roles": ["clerk"]})
         return Visitor(
             secret,
             visit["name"],
@@ -372,6 +389,7 @@ class Visits:
             known=tuple(visit.get("family", ())),
             companies=tuple(visit.get("companies", ())),
             is_verified=visit.get("is_verified"),
+            clerk=ServingClerk(clerk["name"], frozenset(clerk["roles"]), _hash_account(actor.act or "")),
         )
 
     def forget(self, secret: str) -> None:

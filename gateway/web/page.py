@@ -317,12 +317,19 @@ class Page:
 
     @property
     def work_links(self) -> tuple[Link, ...]:
-        """The visitor's work pages. Citizens have none, and neither have staff who act for somebody."""
-        if self.visitor is None or self.acting or self.channel not in (WEB_CHANNEL, HALL_CHANNEL):
+        """The visitor's work pages, or the clerk's during a visit. Citizens have none, and neither have staff who act
+        under a mandate."""
+        if self.visitor is None or self.acting:
             return ()
         actor = self.visitor.actor
+        if self.visitor.clerk:
+            roles = self.visitor.clerk.roles
+        elif actor.roles and self.channel in (WEB_CHANNEL, HALL_CHANNEL):
+            roles = frozenset(actor.roles)
+        else:
+            return ()
         has_queue = find_queue_hall(actor) is not None
-        return work_of(frozenset(actor.roles), has_hall=self.state.settings.has_hall, has_queue=has_queue)
+        return work_of(roles, has_hall=self.state.settings.has_hall, has_queue=has_queue)
 
     def _phone_code(self, target: Mapping[str, str], documents: Sequence[Mapping[str, Any]]) -> PhoneCode | None:
         return code_for(self.request, self.signed_in.secret, target, documents)
@@ -330,7 +337,8 @@ class Page:
     def _sidebar(self, work: tuple[Link, ...], template: str) -> Sidebar | None:
         if self.visitor is None or not work:
             return None
-        cached = work_badges.from_cookie(self.cookies.read(self.request, WORK_COUNTS), self.visitor.account)
+        staff_member = self.visitor.clerk or self.visitor
+        cached = work_badges.from_cookie(self.cookies.read(self.request, WORK_COUNTS), staff_member.account)
         return sidebar_of(work, self.work_counts or cached, self.request.url.path, template)
 
     @property

@@ -29,6 +29,7 @@ _TITLES: Final = {
     "lapsed": "counter.lapsed",
 }
 """The title of the receipt for each status that is no plain acceptance."""
+_FAILED: Final = ("not_accepted", "withdrawn", "lapsed")
 _ACCEPTANCE_EVENTS: Final = ("case.accepted", "case.provisionally-accepted", "case.not-accepted", "case.lapsed")
 """The entries of the history that accept a case, or after which it has to be accepted again."""
 
@@ -39,10 +40,13 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
     page.reword(find_wording(file))
     contacts = file.get("contacts") or {"office": NO_OFFICE, "halls": []}
     code = code_of(page, file["case"])
+    title = _title_of(file)
     return page.render(
         "counter/receipt.html",
         case=file["case"],
-        title=_title_of(file),
+        title=title,
+        is_accepted=title != _TITLES["submitted"],
+        has_failed=file["case"]["status"] in _FAILED or file["case"]["decision"] == "refused",
         stands=status_text.for_applicant(file, page.translate),
         papers=_document_names(file, page.translate),
         department=status_text.department_of(file, page.translate),

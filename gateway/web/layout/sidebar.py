@@ -32,6 +32,8 @@ _AS_APPLICANT: Final = (
     "filing/second_attempt.html",
 )
 """The templates of what staff have applied for themselves. These pages have the same paths as the cases of others."""
+_TURNED_TO_CITIZEN: Final = "ratings/rating_screen.html"
+"""The clerk turns the screen to the citizen for this page, so it shows nothing of the clerk."""
 _OWN: Final = (Link("own", "/inbox", "inbox.title", "bell"), Link("own", "/", "navigation.own", "home"))
 
 
@@ -54,10 +56,13 @@ class Sidebar:
 def sidebar_of(work: tuple[Link, ...], counts: dict[str, int], path: str, template: str) -> Sidebar | None:
     """Return the sidebar with the links `work`, or `None` if this page has the citizens' frame."""
     has_cases = any(link.path == "/cases" for link in work)
-    if template in _AS_APPLICANT or not f"{path}/".startswith(_WORK_AREAS + _CASE_AREAS if has_cases else _WORK_AREAS):
+    is_at_counter = path.startswith(COUNTER)
+    if template == _TURNED_TO_CITIZEN or (template in _AS_APPLICANT and not is_at_counter):
+        return None
+    if not f"{path}/".startswith(_WORK_AREAS + _CASE_AREAS if has_cases else _WORK_AREAS):
         return None
     # the search is posted with the session of the web, which a clerk at the counter may not have
-    return Sidebar(work + _OWN, tuple(counts.items()), has_cases and not path.startswith(COUNTER))
+    return Sidebar(work + _OWN, tuple(counts.items()), has_cases and not is_at_counter)
 
 
 @lru_cache(maxsize=256)

@@ -136,7 +136,7 @@ def test_enter_in_a_field_files_nothing_and_unseen_documents_are_asked_for(brows
         expect(page.locator(".govuk-error-summary a")).to_have_count(2)
         clerk.press("counter.only-submit")
         number = page.locator(".oh-receipt__number").first.inner_text()
-        expect(page.locator(".oh-warning")).to_be_visible()
+        expect(page.locator(".oh-receipt")).to_contain_text(translate("counter.not-accepted"))
     assert history(people, number) == [("case.submitted", "hall", "clerk")]
 
 

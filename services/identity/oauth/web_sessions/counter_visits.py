@@ -121,8 +121,8 @@ def _open_on_behalf(tx: Transaction, visit: str, subject: str, **columns: object
 
 
 def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
-    """Return a new access token for a citizen's visit, and the citizen's masked name: `{"access_token", "name",
-    "ends_at"}`. Raise `SessionEnded`."""
+    """Return a new access token for a citizen's visit, the citizen's masked name, and the clerk's name and roles:
+    `{"access_token", "name", "ends_at", "clerk"}`. Raise `SessionEnded`."""
     row = provider.session.execute(select(visits).where(visits.c.secret_hash == hash_secret(secret))).first()
     client = provider.query_client(_CLIENT)
     if row is None or client is None or provider.now >= row.ends_at:
@@ -154,6 +154,7 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
         "name": citizen.name if row.membership else mask_name(citizen.name),
         "ends_at": row.ends_at.isoformat(),
         "is_verified": _is_verified(provider.session, row),
+        "clerk": {"name": clerk.name, "roles": list(clerk.usable_roles)},
         # these can be confirmed only by somebody who is there
         **({"family": [], "companies": []} if is_absent else list_first(provider.session, row.subject, provider.now)),
     }

@@ -40,6 +40,7 @@ def test_a_visit_has_short_tokens_for_the_citizen_and_a_masked_name(driver, citi
     assert (claims["sub"], claims["act"]) == (citizen.subject, {"sub": clerk.subject})
     assert claims["exp"] - claims["iat"] <= 300
     assert shown["name"] != citizen.name
+    assert shown["clerk"] == {"name": clerk.name, "roles": ["clerk"]}
     assert driver.as_client("hall", "introspect", token=shown["access_token"]).json["active"]
 
 

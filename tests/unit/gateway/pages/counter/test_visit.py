@@ -327,7 +327,7 @@ def test_the_receipt_has_number_code_and_office_on_one_page() -> None:
         ("not_accepted", ["not-accepted"], "Not accepted"),
         ("withdrawn", ["withdrawn"], "Application withdrawn"),
         ("lapsed", ["correction-requested", "lapsed"], "Application ended without an answer"),
-        ("correction_requested", ["correction-requested"], "Submitted"),
+        ("correction_requested", ["correction-requested"], "Application submitted"),
         ("correction_requested", ["accepted", "correction-requested"], "Submitted and accepted"),
         ("provisionally_accepted", ["provisionally-accepted"], "Accepted, with documents to follow"),
     ],
@@ -339,6 +339,47 @@ def test_a_receipt_can_be_printed_again_with_its_true_title(status: str, events:
     receipt = "/hall/visit/cases/OH-1/receipt"
     assert f'href="{receipt}"' in gateway.get("/hall/visit/cases/OH-1").text
     assert f'id="receipt">{title}</h1>' in gateway.get(receipt, headers=EN).text
+
+
+@pytest.mark.parametrize(
+    ("changes", "stages", "is_unaccepted"),
+    [
+        ({"status": "submitted"}, ["Submitted"], True),
+        ({"status": "accepted"}, ["Submitted", "Accepted"], False),
+        ({"status": "closed", "decision": "approved"}, ["Submitted", "Accepted", "Decided"], False),
+        ({"status": "closed", "decision": "refused"}, [], False),
+        ({"status": "not_accepted"}, [], False),
+    ],
+)
+def test_the_receipt_looks_like_success_only_as_far_as_the_case_has_come(
+    changes: dict[str, str], stages: list[str], is_unaccepted: bool
+) -> None:
+    _, gateway = serving(**{"cases.get_case_file": FILE | {"case": CASE | changes}})
+    page = gateway.get("/hall/visit/cases/OH-1/receipt", headers=EN).text
+    assert re.findall(r'"oh-stages__done">.*</span>(.*)</li>', page) == stages
+    assert ("oh-filed__outcome--success" in page) == bool(stages)
+    assert ("Submitted, not yet accepted" in page.partition("<article")[2]) == is_unaccepted
+    assert "oh-warning" not in page
+
+
+@pytest.mark.parametrize("path", ["/hall/visit/", FORM, "/hall/visit/cases/OH-1", "/hall/visit/cases/OH-1/receipt"])
+def test_the_clerk_keeps_their_frame_during_a_visit(path: str) -> None:
+    rpc, gateway = serving(**FakeDraft().answers)
+    rpc.answers["identity.get_visit"]["clerk"] = {"name": "王芳", "roles": ["clerk", "officer"]}
+    frame = gateway.get(path).raise_for_status().text.partition("<main")[0]
+    assert re.findall(r'<li><a href="([^"]+)" aria-current', frame) == ["/hall/"]
+    assert 'href="/work"' in frame
+    assert 'action="/hall/logout"' in frame
+    assert "王芳" in frame
+    assert "张*" in frame
+
+
+def test_the_screen_that_is_turned_to_the_citizen_shows_nothing_of_the_clerk() -> None:
+    rpc, gateway = serving(**{"cases.get_case": CASE | {"progress_code": "abcde-fghjk"}})
+    rpc.answers["identity.get_visit"]["clerk"] = {"name": "王芳", "roles": ["clerk"]}
+    page = gateway.get("/hall/visit/cases/OH-1/screen").raise_for_status().text
+    assert "王芳" not in page
+    assert "oh-sidebar" not in page
 
 
 def test_a_clerk_confirms_a_step_for_the_person() -> None:
