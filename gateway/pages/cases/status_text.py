@@ -86,6 +86,8 @@ def _state_of(file: CaseFile) -> str:
 def handover_of(file: CaseFile, translate: Catalogue) -> str | None:
     """Say where the result is, for a page whose heading already says "approved". Return an empty string while it waits
     to be collected, which the next step explains, and `None` for a case in any other state."""
+    if file["case"]["status"] != "closed":
+        return None
     name = _state_of(file)
     if name in ("granted", "approved"):
         return ""

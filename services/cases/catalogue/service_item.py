@@ -178,7 +178,7 @@ class ServiceItem:
     def has_omissible_questions(self) -> bool:
         return bool(self.online_forms or self.added_questions)
 
-    @property
+    @cached_property
     def result(self) -> ItemResult | None:
         if "result" not in self.description:
             return None

@@ -16,7 +16,7 @@ import uuid
 from collections import Counter
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 from types import FrameType
@@ -141,12 +141,18 @@ async def count_requests(platform: Platform) -> dict[str, dict[str, int]]:
         return await api.post("/api/v1/cases", json=filing, headers={"Idempotency-Key": str(uuid.uuid4())})
 
     number = (await file()).raise_for_status().json()["number"]
-    return {
+    counts = {
         "filing": await gateway.count(file),
         "home page": await gateway.count(partial(citizen.client.get, "/")),
         "worklist": await gateway.count(partial(officer.client.get, "/work")),
         "officer's case page": await gateway.count(partial(officer.client.get, f"/cases/{number}")),
     }
+    # while the clock stands at the moment of the filing, every view of the case has news to mark as read
+    read_case = partial(citizen.client.get, f"/cases/{number}")
+    counts["citizen's case page with news"] = await gateway.count(read_case)
+    with patch.object(clock._clock, "_machine", lambda: NOW + timedelta(seconds=5)):
+        counts["citizen's case page"] = await gateway.count(read_case)
+    return counts
 
 
 if __name__ == "__main__":
