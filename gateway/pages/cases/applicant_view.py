@@ -9,8 +9,9 @@ from chassis.domain.responses.cases import CaseView, HistoryEntry
 from chassis.util import clock
 from gateway.pages.cases import lead_card, live_updates, status_text, workflow_steps
 from gateway.pages.cases.approval_banner import approval_banner_of
+from gateway.pages.cases.history_offices import list_offices
 from gateway.pages.cases.next_step import Shown, next_step
-from gateway.pages.documents.attachments import OPEN
+from gateway.pages.cases.side_links import choose_links
 from gateway.pages.documents.evidence import never_requested
 from gateway.web.appointment_text import event_of
 from gateway.web.page import Page
@@ -43,20 +44,26 @@ def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, A
         # A kiosk shows only the last entries, so a rating and its follow-up would displace the decision.
         entries = [entry for entry in entries if not tells_opinion(entry["event"])]
     step = next_step(shown)
+    request_card = lead_card.describe_request(file, step, page.translate)
+    ending_card = lead_card.describe_ending(file, page.translate)
+    has_lead_card = bool(request_card or ending_card)
+    steps = workflow_steps.steps_of(file, page.translate) if common["is_open"] else []
     return {
         "stands": status_text.for_applicant(file, page.translate),
         "handover": status_text.handover_of(file, page.translate),
         "now": clock.now().isoformat(),
         "next_step": step,
-        "request_card": lead_card.describe_request(file, step, page.translate),
-        "ending_card": lead_card.describe_ending(file, page.translate),
+        "request_card": request_card,
+        "ending_card": ending_card,
+        "side_links": choose_links(page, file, contacts["office"]["phone"], has_lead_card=has_lead_card),
+        "office_names": _name_offices(page, file),
         "can_rate": can_rate,
         "never_asked": never_requested(file, common["documents"], page.translate) if common["is_open"] else [],
         "history": [entry | _who(page, entry, file) for entry in entries],
         "good_news": approval_banner_of(file, page.translate) if page.channel.name != "visit" else None,
         "current_step": workflow_steps.current_of(file, page.translate),
-        "way": _progress(file, page),
-        "ahead": _ahead(file, page),
+        "way": _progress(steps),
+        "ahead": [each.name for each in steps if each.state == "ahead"],
         "result": file["result"],
         "department": status_text.department_of(file, page.translate),
         "guide": file["item"].get("guide", {}),
@@ -118,20 +125,25 @@ def _confirmed_by(page: Page, entry: HistoryEntry, file: CaseFile) -> str:
     return page.translate("step.confirmed-by", name=name)
 
 
-def _progress(file: CaseFile, page: Page) -> tuple[int, int] | None:
-    """Return how far an open case is: the number of its present step, and the number of all steps. Return `None` for a
-    case that has ended, or that has too few steps to count."""
-    steps = [step.state for step in workflow_steps.steps_of(file, page.translate)]
-    if file["case"]["status"] not in OPEN or "here" not in steps or len(steps) < _MIN_STEPS:
+def _name_offices(page: Page, file: CaseFile) -> dict[int, str]:
+    """Return the name of the office for each entry of an officer, by the entry's sequence."""
+    department = file["case"]["department"]
+    names = {}
+    for sequence, office in list_offices(file["history"], department).items():
+        if office == department:
+            names[sequence] = status_text.department_of(file, page.translate)
+        else:
+            names[sequence] = page.translate.word("department", office)
+    return names
+
+
+def _progress(steps: list[workflow_steps.ListedStep]) -> tuple[int, int] | None:
+    """Return how far an open case is: the number of its present step, and the number of all steps. Return `None` if it
+    has too few steps to count."""
+    states = [step.state for step in steps]
+    if "here" not in states or len(states) < _MIN_STEPS:
         return None
-    return steps.index("here") + 1, len(steps)
-
-
-def _ahead(file: CaseFile, page: Page) -> list[str]:
-    """Return the names of the steps that an open case has not reached yet."""
-    if file["case"]["status"] not in OPEN:
-        return []
-    return [step.name for step in workflow_steps.steps_of(file, page.translate) if step.state == "ahead"]
+    return states.index("here") + 1, len(states)
 
 
 def _live_updates_url(page: Page, case: CaseView) -> str:

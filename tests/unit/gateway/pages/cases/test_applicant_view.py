@@ -59,7 +59,7 @@ def test_one_history_has_the_rating_and_names_each_channel() -> None:
         ("case.corrected", "citizen", "app", ["in the app"]),
         ("question.answered", "clerk", "hall", ["Entered by staff"]),
         ("case.accepted", "system", "hall", []),
-        ("case.approved", "officer", "web", ["department"]),
+        ("case.approved", "officer", "web", ["Civil Affairs"]),
         ("case.rated", "citizen", "kiosk", ["at a kiosk"]),
         ("case.rating-changed", "citizen", "web", ["online"]),
     ]
@@ -127,3 +127,42 @@ def test_an_approval_is_said_once_and_the_certificate_is_one_press_away(theme: s
     above, history = unfolded.split('id="history"')
     assert len(re.findall("批准|办好", above)) == len(re.findall("批准|办好", history)) == 1
     assert unfolded.count('class="govuk-button" href="/cases/OH-1/result"') == 1
+
+
+def test_history_names_the_office_that_had_the_case_at_the_time() -> None:
+    steps = [
+        ("transferred", {"giver": "first-office", "taker": "second-office"}),
+        ("accepted", {}),
+        ("delegated", {"giver": "second-office", "taker": "third-office"}),
+        ("suspended", {}),
+        ("rectification-closed", {}),
+    ]
+    history = [
+        HISTORY[0] | {"sequence": sequence, "event": f"case.{event}", "actor": "officer", "details": details}
+        for sequence, (event, details) in enumerate(steps, 2)
+    ]
+    case = CASE | {"department": "second-office", "handled_by": "third-office"}
+    _, gateway = signed_in({"cases.get_case_file": FILE | {"case": case, "history": HISTORY + history}})
+    named = re.findall(r'"oh-history__channel">([^<]+)', gateway.get("/cases/OH-1?lang=en").text)
+    assert named == ["third-office", "second-office", "second-office", "first-office", "online"]
+
+
+ASK, CALL, RATE = "/messages/new?case=OH-1", "tel:12345", "/cases/OH-1/encounters"
+SENT, VIEWED = "/cases/OH-1/messages", "/account/access-log?number=OH-1"
+
+
+@pytest.mark.parametrize(
+    ("changes", "in_sight", "folded"),
+    [
+        ({"status": "accepted"}, [ASK, CALL], [RATE, SENT, VIEWED]),
+        ({"status": "closed", "decision": "approved"}, [ASK, RATE], [CALL, SENT, VIEWED]),
+    ],
+)
+def test_links_that_matter_now_are_in_sight_and_the_others_are_folded(
+    changes: dict[str, str], in_sight: list[str], folded: list[str]
+) -> None:
+    contacts = {"office": {"phone": "12345", "hours": None, "address": None}, "halls": []}
+    file = FILE | {"case": CASE | changes, "contacts": contacts}
+    _, gateway = signed_in({"cases.get_case_file": file, "rating.list_encounters": {"items": [], "next": None}})
+    side = gateway.get("/cases/OH-1").text.partition("oh-about-case")[2].split("<details")
+    assert [re.findall(r'<li><a href="([^"]+)"', part) for part in side[:2]] == [in_sight, folded]
