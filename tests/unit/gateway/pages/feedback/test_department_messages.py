@@ -252,3 +252,9 @@ def test_everybody_reads_what_is_published() -> None:
     assert 'href="/answers/k7mq-4xhd-w2pn"' in page
     assert "&lt;b&gt;Where?&lt;/b&gt;" in page
     assert "Here." in gateway.get("/answers/k7mq-4xhd-w2pn").text
+
+
+def test_the_list_says_why_a_message_about_a_record_has_no_text() -> None:
+    withheld = MESSAGE | {"beginning": None, "is_withheld": True}
+    _, gateway = signed_in({"rating.list_own_messages": {"items": [withheld], "next": None}})
+    assert "涉及个人记录" in gateway.get("/messages").raise_for_status().text
