@@ -121,6 +121,7 @@ from gateway.pages.feedback import (
     published_venues,
     rated_venues,
     rectifications,
+    venue_figures,
     venue_management,
     xlsx_exports,
 )
@@ -356,6 +357,7 @@ _add(phone_upload.router)
 _add(blank_forms.router)
 _add(bulk_blank_forms.router)
 _add(guide_import.router)
+_add(venue_figures.router)
 _add(venue_management.router)
 _add(published_venues.router)
 for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):

@@ -35,6 +35,7 @@ SHEETS = (
     "snippet",
     "item-preview",
     "statistics",
+    "places",
     "report",
     "operator",
     "platform",

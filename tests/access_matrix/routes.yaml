@@ -440,9 +440,9 @@ routes:
     - {names: queue, may: supervisor, sends: {action: rotate-client, id: "{client_id}", which: previous}}
     - {names: queue, may: supervisor, once: true, sends: {action: disable-client, id: "{client_id}", sure: "yes"}}
   GET /department/places/{place}: {names: place}
-  GET /department/places/{place}/publication: {names: place}
+  GET /department/places/{place}/publication: {names: place, may: officers}
   POST /department/places/{place}/publication: {names: place, may: officers}
-  GET /department/places/{place}/remove: {names: place}
+  GET /department/places/{place}/remove: {names: place, may: officers}
   POST /department/places/{place}/remove: {names: place, may: officers, once: true}
   GET /department/bulletins/{bulletin}: {names: bulletin}
   POST /department/bulletins/{bulletin}: {names: bulletin, may: officers, sends: {action: x}}

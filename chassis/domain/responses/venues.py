@@ -30,12 +30,17 @@ class ImportedPlaces(TypedDict):
 class OpenRectification(TypedDict):
     id: str
     status: str
-    is_overdue: bool
+    due_state: str
+    """As in the list of rectifications. It is `none` while the author has to reply."""
 
 
-class PlaceFigures(PlaceName):
+class OwnPlace(PlaceName):
+    region: str
     kind: str | None
     is_published: bool
+
+
+class PlaceFigures(OwnPlace):
     rated: int
     good: int
     complaints: list[tuple[str, int]]

@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-import asyncio
-from functools import partial
 from typing import Annotated
 
 from fastapi import Query
 from starlette.responses import Response
 
-from chassis.domain.responses.venues import KINDS, MAX_LISTED, PublishedPlace
-from chassis.util.chinese_scripts import to_pinyin
+from chassis.domain.responses.venues import KINDS, MAX_LISTED
 from gateway.http.lazy_routes import Router
-from gateway.pages.feedback.statistics_queries import share
+from gateway.pages.feedback.venue_figures import sort_by_name
 from gateway.rpc.methods import rating
 from gateway.web.page import ThisPage
 
@@ -24,15 +21,10 @@ Filter = Annotated[str, Query(max_length=20)]
 @router.get("/figures/places")
 async def show_published_venues(page: ThisPage, district: Filter = "", kind: Filter = "") -> Response:
     found = await page.rpc.call(rating.list_published_places, district or None, kind or None)
-
-    def spell(venue: PublishedPlace) -> list[str]:
-        return to_pinyin(page.translate.pick(venue["name"]).casefold())
-
     return page.render(
         "feedback/published_venues.html",
         found=found,
-        venues=await asyncio.to_thread(sorted, found["items"], key=spell),
+        venues=await sort_by_name(found["items"], page.translate),
         kinds=KINDS,
         max_listed=MAX_LISTED,
-        share=partial(share, translate=page.translate),
     )

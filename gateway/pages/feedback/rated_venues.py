@@ -98,8 +98,7 @@ async def show_poster(page: ThisPage, place: str) -> Response:
 
 @router.get("/department/places/{place:code}/remove")
 async def ask_before_removing(page: ThisPage, place: str) -> Response:
-    _ = page.signed_in
-    shown = await page.rpc.call(rating.get_place, place)
+    shown = await page.call_as_oneself(rating.get_own_place, place)
     return render_confirmation(
         page,
         Confirmation(
@@ -196,7 +195,7 @@ async def rate_visit(page: ThisPage, place: str) -> Response:
         return unavailable_page(page, "rating.visit-used")
     except NotFound:
         return unavailable_page(page, "rating.place-gone", status=404)
-    response = thanks(page, given)
+    response = thanks(page, given, next_step="rating.goes-to-department")
     if origin["browser"] is None:
         page.cookies.set(response, RATER, browser, RATER_SECONDS)
     return response

@@ -15,16 +15,16 @@ SHARES: Final = (*("good_rate", "response_rate", "answered_rate", "settled_rate"
 COLUMNS: Final = (
     *("from", "until", "by", "code", "name", "rank", "rated"),
     *(f"score_{score}" for score in SCORES),
-    *("bad", *SHARES, "by_default"),
+    *("bad", *SHARES, "by_default", "note"),
 )
 _SIGNS: Final = {"at_least": ">=", "at_most": "<="}
 
 
 def to_csv(statistics: PublicStatistics, translate: Catalogue) -> bytes:
     """Return the statistics as a CSV file. Its first row has the names of the columns, and the second one the
-    totals."""
+    totals, with a note on what they leave out."""
     counted = statistics.counted
-    rows = [_cells(statistics, counted["total"], "total", "", "")]
+    rows = [_cells(statistics, counted["total"], "total", "", "", translate("public-figures.places-apart"))]
     for kind, member in LISTS.items():
         rows += [
             _cells(statistics, row, member, row[member], statistics.name(kind, row[member], translate))
@@ -33,7 +33,9 @@ def to_csv(statistics: PublicStatistics, translate: Catalogue) -> bytes:
     return write_file([COLUMNS, *rows])
 
 
-def _cells(statistics: PublicStatistics, row: Mapping[str, Any], by: str, code: str, name: str) -> list[object]:
+def _cells(
+    statistics: PublicStatistics, row: Mapping[str, Any], by: str, code: str, name: str, note: str = ""
+) -> list[object]:
     smallest = statistics.counted["smallest_count"]
     counts = [row["rated"], *(row["scores"][score] for score in SCORES), row["bad"]]
 
@@ -45,6 +47,7 @@ def _cells(statistics: PublicStatistics, row: Mapping[str, Any], by: str, code: 
         *map(counted, counts),
         *(_share(row, each) for each in SHARES),
         counted(row["by_default"]),
+        note,
     ]
 
 

@@ -19,9 +19,10 @@ async def to_xlsx(statistics: PublicStatistics, translate: Catalogue) -> bytes:
     headings = [
         *(translate(f"public-figures.{name}") for name in _NAMED),
         *(translate(f"score.{score}") for score in SCORES),
-        *(translate(f"public-figures.{name}") for name in ("bad", *SHARES, "by_default")),
+        *(translate(f"public-figures.{name}") for name in ("bad", *SHARES, "by_default", "note")),
     ]
-    rows = [_cells(statistics, counted["total"], translate, translate("public-figures.total"), "")]
+    total = _cells(statistics, counted["total"], translate, translate("public-figures.total"), "")
+    rows: list[Row] = [[*total, translate("public-figures.places-apart")]]
     for kind, member in LISTS.items():
         by = translate(f"public-figures.{kind}")
         rows += [

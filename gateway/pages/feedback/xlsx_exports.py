@@ -13,11 +13,12 @@ from typing import Annotated, Any, Final
 from fastapi import Query
 from starlette.responses import Response
 
-from chassis.formats.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
+from chassis.formats.xlsx.workbooks import MEDIA_TYPE, Row, Share, Sheet, workbook
 from gateway.files.download_names import dated_attachment
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.feedback import message_threads, rectifications
+from gateway.pages.feedback.venue_figures import sort_urgent_first
 from gateway.rpc.methods import rating
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
@@ -30,6 +31,7 @@ MAX_CALLS: Final = 20
 COLUMNS: Final = {
     "anonymous-ratings": ("month", "item", "place", "hall", "score", "reasons", "text"),
     "rectifications": ("item", "score", "case", "hall", "department", "status", "due-on", "officer", "place"),
+    "place-ratings": ("place", "month", "rated", "good-rate", "complaints", "praise", "open", "public"),
     "open-messages": ("message", "kind", "written", "case", "status", "due-on", "officer"),
     "messages": ("message", "kind", "written", "text"),
     "ratings": ("written", "case", "item", "score", "reasons", "text"),
@@ -77,6 +79,27 @@ async def download_rectifications(page: ThisPage, show: Filter = "") -> Response
         for each in found
     ]
     return await _file(page, "rectifications", rows, is_all)
+
+
+@router.get("/department/place-ratings.xlsx")
+async def download_venue_figures(page: ThisPage, month: Filter = "") -> Response:
+    found = await page.call_as_oneself(rating.list_place_figures, month or None)
+    translate = page.translate
+    period = translate.month(month) if month else translate("public-figures.any-month")
+    rows: list[Row] = [
+        [
+            translate.pick(venue["name"]),
+            period,
+            venue["rated"],
+            Share(venue["good"] / venue["rated"]) if venue["rated"] else None,
+            _counted_reasons(translate, venue["complaints"]),
+            _counted_reasons(translate, venue["praise"]),
+            len(venue["rectifications"]),
+            translate("place-figures.published" if venue["is_published"] else "place-figures.unpublished"),
+        ]
+        for venue in await sort_urgent_first(found["items"], translate)
+    ]
+    return await _file(page, "place-ratings", rows, not found["has_more"])
 
 
 @router.get("/work/messages.xlsx")
@@ -156,6 +179,10 @@ async def _file(page: Page, stem: str, rows: list[Row], is_all: bool) -> Respons
 def _rated(translate: Catalogue, each: Listed) -> Row:
     reasons = translate("list.comma").join(translate.word("reason", reason) for reason in each["reasons"])
     return [translate.word("score", each["score"]), reasons]
+
+
+def _counted_reasons(translate: Catalogue, counts: list[tuple[str, int]]) -> str:
+    return translate("list.comma").join(f"{translate.word('reason', reason)} {count}" for reason, count in counts)
 
 
 def _work(translate: Catalogue, each: Listed) -> Row:

@@ -173,13 +173,14 @@ def _is_clerk(actor: Actor) -> bool:
     return actor.has_role("clerk")
 
 
-def thanks(page: Page, rating: Mapping[str, Any], back: str = "") -> Response:
+def thanks(page: Page, rating: Mapping[str, Any], back: str = "", next_step: str = "rating.passed-on") -> Response:
     """Respond with the page that thanks for a rating. After an anonymous one, the page shows the code with which its
-    author can read the department's answer. This is the only time that it is shown."""
+    author can read the department's answer. This is the only time that it is shown. `next_step` is the key of the
+    text that says who gets a good rating."""
     headers = {"Cache-Control": "no-store"}
     given = {"code": rating.get("code"), "answer_by": rating.get("answer_by"), "is_good": rating.get("score", 0) > 3}
     given["held"] = rating.get("held")
-    return page.render("ratings/rating_given.html", headers=headers, back=back, over="", **given)
+    return page.render("ratings/rating_given.html", headers=headers, back=back, over="", next_step=next_step, **given)
 
 
 def unavailable_page(page: Page, key: str, back: str = "", status: int = 409) -> Response:

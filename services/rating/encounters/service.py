@@ -54,6 +54,8 @@ class EncounterEntrypoints(RatingBase):
     get_place = rpc_in_transaction(venues.get_place)
     get_place_name = rpc_in_transaction(venues.get_place_name)
     change_place = rpc_in_transaction(venues.change_place)
+    get_own_place = rpc_in_transaction(venues.get_own_place)
+    publish_places = rpc_in_transaction(venues.publish_places)
     import_places = rpc_in_transaction(venues.import_places)
     list_place_figures = rpc_in_transaction(venue_figures.list_place_figures)
 

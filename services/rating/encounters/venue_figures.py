@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Final
 
@@ -14,7 +15,8 @@ from chassis.domain.responses.venues import MAX_LISTED, OpenRectification, Place
 from onehall.contracts.errors import Fault, InvalidInput
 from services.rating.encounters import venues
 from services.rating.encounters.score_reasons import VISIT, reasons_for
-from services.rating.feedback_tickets.domain import ASKED, OVERDUE
+from services.rating.feedback_tickets.domain import ASKED
+from services.rating.feedback_tickets.views import describe_due_state
 from services.rating.rating_record import GOOD
 from services.rating.statistics.validation import MONTHS, before
 from services.rating.transaction import Transaction
@@ -38,54 +40,77 @@ _OPEN = text(
 )
 
 
+@dataclass(slots=True)
+class _Counts:
+    rated: int = 0
+    good: int = 0
+    reasons: Counter[str] = field(default_factory=Counter)
+
+
 def list_place_figures(tx: Transaction, month: str | None = None) -> PlaceFiguresList:
     """List the officer's venues with their ratings of one of the last twelve months, or of all twelve. The venue with
     the most urgent rectification is the first."""
     own = venues.list_own(tx, MAX_LISTED + 1)
-    present = tx.today.replace(day=1)
-    months = {f"{before(present, back):%Y-%m}": before(present, back) for back in range(MONTHS)}
-    if month and month not in months:
-        raise InvalidInput([Fault(pointer="/month", rule="enum", value=list(months))])
-    since, until = (months[month], months[month]) if month else (before(present, MONTHS - 1), present)
+    months = _list_months(tx.today)
     listed = {venue.id: venue for venue in own[:MAX_LISTED]}
-    scores, reasons = _count(tx, list(listed), since, until)
+    counts = _count(tx, list(listed), _select_months(months, month))
     rectifications = _list_open(tx, list(listed))
-    by_name = sorted(listed, key=lambda venue: listed[venue].name["zh-Hans"])
-    items = [
-        PlaceFigures(
-            id=venue,
-            name=dict(listed[venue].name),
-            kind=listed[venue].kind,
-            is_published=listed[venue].is_published,
-            rated=scores[venue].total(),
-            good=sum(scores[venue][score] for score in GOOD),
-            complaints=_rank(reasons[venue], _COMPLAINTS),
-            praise=_rank(reasons[venue], _PRAISE),
-            rectifications=rectifications.get(venue, []),
-        )
-        for venue in dict.fromkeys((*rectifications, *by_name))
-    ]
+
+    others = [venue_id for venue_id in listed if venue_id not in rectifications]
+    items = []
+    for venue_id in (*rectifications, *others):
+        open_ones = rectifications.get(venue_id, [])
+        items.append(_view(listed[venue_id], counts[venue_id], open_ones))
     return PlaceFiguresList(month=month or None, months=list(months), items=items, has_more=len(own) > MAX_LISTED)
 
 
-def _count(
-    tx: Transaction, ids: list[str], since: date, until: date
-) -> tuple[dict[str, Counter[int]], dict[str, Counter[str]]]:
-    """Return how often each score and each reason was given, by venue."""
-    scores: dict[str, Counter[int]] = defaultdict(Counter)
-    reasons: dict[str, Counter[str]] = defaultdict(Counter)
-    for row in tx.session.execute(_COUNTS, {"places": ids, "since": since, "until": until}):
-        scores[row.place][row.score] += row.ratings
-        reasons[row.place].update(dict.fromkeys(row.reasons, row.ratings))
-    return scores, reasons
+def _list_months(today: date) -> dict[str, date]:
+    """Map the last twelve months to their first days, the present one first."""
+    first_days = [before(today.replace(day=1), back) for back in range(MONTHS)]
+    return {f"{day:%Y-%m}": day for day in first_days}
+
+
+def _select_months(months: dict[str, date], month: str | None) -> list[date]:
+    if not month:
+        return list(months.values())
+    if month not in months:
+        raise InvalidInput([Fault(pointer="/month", rule="enum", value=list(months))])
+    return [months[month]]
+
+
+def _count(tx: Transaction, ids: list[str], months: list[date]) -> defaultdict[str, _Counts]:
+    by_venue: defaultdict[str, _Counts] = defaultdict(_Counts)
+    for row in tx.session.execute(_COUNTS, {"places": ids, "since": min(months), "until": max(months)}):
+        counts = by_venue[row.place]
+        counts.rated += row.ratings
+        if row.score in GOOD:
+            counts.good += row.ratings
+        for reason in row.reasons:
+            counts.reasons[reason] += row.ratings
+    return by_venue
+
+
+def _view(venue: venues.Venue, counts: _Counts, rectifications: list[OpenRectification]) -> PlaceFigures:
+    return PlaceFigures(
+        id=venue.id,
+        name=dict(venue.name),
+        region=venue.region,
+        kind=venue.kind,
+        is_published=venue.is_published,
+        rated=counts.rated,
+        good=counts.good,
+        complaints=_rank(counts.reasons, _COMPLAINTS),
+        praise=_rank(counts.reasons, _PRAISE),
+        rectifications=rectifications,
+    )
 
 
 def _list_open(tx: Transaction, ids: list[str]) -> dict[str, list[OpenRectification]]:
     """The last day is left out, because it would show on which day somebody has rated."""
     found: dict[str, list[OpenRectification]] = {}
     for row in tx.session.execute(_OPEN, {"places": ids, "asked": ASKED}):
-        is_overdue = row.due_on is not None and row.due_stage >= OVERDUE and row.status != ASKED
-        found.setdefault(row.place, []).append(OpenRectification(id=row.id, status=row.status, is_overdue=is_overdue))
+        due_state = "none" if row.status == ASKED else describe_due_state(row.due_on, row.due_stage)
+        found.setdefault(row.place, []).append(OpenRectification(id=row.id, status=row.status, due_state=due_state))
     return found
 
 

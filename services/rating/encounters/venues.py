@@ -18,7 +18,16 @@ from sqlalchemy import Row, text
 from chassis.db import cooldown_keys
 from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.region_filter import township_or_area
-from chassis.domain.responses.venues import KINDS, MAX_IMPORTED, MAX_NAME, ImportedPlaces, NewPlace, PlaceName
+from chassis.domain.responses.venues import (
+    KINDS,
+    MAX_IMPORTED,
+    MAX_LISTED,
+    MAX_NAME,
+    ImportedPlaces,
+    NewPlace,
+    OwnPlace,
+    PlaceName,
+)
 from chassis.util import readable_codes
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import typed
@@ -50,6 +59,11 @@ _ADD = text(
     " VALUES (:id, :department, :region, :hall, CAST(:name AS jsonb), :kind)"
 )
 _GET = text(f"SELECT {_COLUMNS} FROM places WHERE id = :id AND removed_at IS NULL")  # noqa: S608
+_GET_OWN = text(f"SELECT {_COLUMNS} FROM places WHERE id = :id AND {_IS_OWN} AND removed_at IS NULL")  # noqa: S608
+_PUBLISH = text(
+    "UPDATE places SET is_published = (id = ANY (:published))"  # noqa: S608
+    f" WHERE id = ANY (:ids) AND {_IS_OWN} AND removed_at IS NULL AND place_kind IS NOT NULL RETURNING id"
+)
 _REMOVE = text(
     "UPDATE places SET removed_at = :now"  # noqa: S608
     f" WHERE id = :id AND {_IS_OWN} AND removed_at IS NULL RETURNING id"
@@ -132,6 +146,20 @@ def change_place(tx: Transaction, place: str, kind: str | None, is_published: bo
         raise NotFound("place", str(place)[:MAX_CODE])
 
 
+def publish_places(tx: Transaction, changes: dict[str, bool]) -> None:
+    """Switch the publication of each of these venues on or off. Nothing changes unless all are the officer's, and have
+    a kind."""
+    values = _require_officer(tx, "publish_places")
+    if len(changes) > MAX_LISTED:
+        raise InvalidInput([Fault(pointer="/changes", rule="maxItems", value=MAX_LISTED)])
+    values["ids"] = [place for place in changes if domain.is_name(place)]
+    values["published"] = [place for place in values["ids"] if changes[place] is True]
+    changed = set(tx.session.execute(_PUBLISH, values).scalars())
+    for place in changes:
+        if place not in changed:
+            raise NotFound("place", place[:MAX_CODE])
+
+
 def _require_kind(kind: str | None) -> str | None:
     if kind is not None and kind not in KINDS:
         raise InvalidInput([Fault(pointer="/kind", rule="enum", value=list(KINDS))])
@@ -171,6 +199,15 @@ def list_places(tx: Transaction, cursor: str | None, limit: int | None) -> dict[
 def list_own(tx: Transaction, limit: int, after: str = "") -> list[Venue]:
     values = _require_officer(tx, "list_places") | {"after": after, "limit": limit}
     return [_venue(row) for row in tx.session.execute(_PAGE, values)]
+
+
+def get_own_place(tx: Transaction, place: str) -> OwnPlace:
+    """Return a venue to the officers who may change it."""
+    values = _require_officer(tx, "get_own_place") | {"id": place}
+    row = tx.session.execute(_GET_OWN, values).one_or_none() if domain.is_name(place) else None
+    if row is None:
+        raise NotFound("place", str(place)[:MAX_CODE])
+    return OwnPlace(id=row.id, name=row.name, region=row.region, kind=row.place_kind, is_published=row.is_published)
 
 
 def get_place_name(tx: Transaction, place: str) -> PlaceName:

@@ -3,6 +3,7 @@ only if that was under a name."""
 
 from __future__ import annotations
 
+from datetime import date
 from typing import Any
 
 from chassis.util.timestamps import time_view
@@ -26,7 +27,7 @@ def ticket_view(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
         "is_mine": ticket.handler is not None and ticket.handler == tx.actor.subject,
         "is_assigned": ticket.handler is not None,
         "due_on": ticket.last_day.isoformat() if ticket.last_day else None,
-        "due_state": _due_state(ticket),
+        "due_state": describe_due_state(ticket.due_on, ticket.due_stage),
         "outcome": ticket.outcome,
         "created_at": time_view(ticket.created_at),
         "changed_at": time_view(ticket.changed_at),
@@ -48,10 +49,10 @@ def entry_view(entry: Entry) -> dict[str, Any]:
     return view | {"typed_by": "clerk"} if entry.is_typed_by_clerk else view
 
 
-def _due_state(ticket: Ticket) -> str:
+def describe_due_state(due_on: date | None, due_stage: int) -> str:
     """Return how urgent a ticket is, as lists show it: `none`, `running`, `due_soon`, `overdue` or `escalated`."""
-    if ticket.due_on is None:
+    if due_on is None:
         return "none"
-    if ticket.due_stage > OVERDUE:
+    if due_stage > OVERDUE:
         return "escalated"
-    return {0: "running", DUE_SOON: "due_soon", OVERDUE: "overdue"}[ticket.due_stage]
+    return {0: "running", DUE_SOON: "due_soon", OVERDUE: "overdue"}[due_stage]

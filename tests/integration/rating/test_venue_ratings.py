@@ -94,7 +94,7 @@ def test_rectification_and_figures_name_the_place(rating_database, department):
     first, second = department.call(list_place_figures)["items"]
     assert (first["id"], second["id"]) == (cold, quiet)
     assert (first["rated"], first["good"], first["complaints"]) == (2, 1, [("not-clean", 1)])
-    assert first["rectifications"] == [{"id": work["id"], "status": "open", "is_overdue": False}]
+    assert first["rectifications"] == [{"id": work["id"], "status": "open", "due_state": "running"}]
     assert department.call(list_place_figures, "2026-02")["items"][0]["rated"] == 0
     department.call(venues.remove_place, cold)
     assert department.call(rectifications.get_rectification, work["id"])["place_name"] == names("Cold home")
@@ -113,7 +113,12 @@ def test_only_its_officers_publish_a_place_and_only_with_a_kind(rating_database,
     assert department.published() == {}
     with pytest.raises(NotFound):
         Department(rating_database).call(venues.change_place, venue, "care-home", True)
+    with pytest.raises(NotFound):
+        Department(rating_database).call(venues.get_own_place, venue)
+    assert department.call(venues.get_own_place, venue)["kind"] == "care-home"
     for function, *arguments in (
+        (venues.get_own_place, venue),
+        (venues.publish_places, {venue: True}),
         (venues.change_place, venue, "care-home", True),
         (venues.import_places, []),
         (list_place_figures,),
@@ -125,6 +130,16 @@ def test_only_its_officers_publish_a_place_and_only_with_a_kind(rating_database,
             department.call(venues.change_place, venue, kind, True)
     department.call(venues.change_place, venue, "care-home", True)
     assert department.published() == {"Home": None}
+
+
+def test_publications_change_together_or_not_at_all(rating_database, department):
+    shown, hidden = department.add("Shown"), department.add("Hidden", is_published=False)
+    for wrong in (department.add(kind=None, is_published=False), Department(rating_database).add(), "\0"):
+        with pytest.raises(NotFound):
+            department.call(venues.publish_places, {hidden: True, wrong: True})
+    assert list(department.published()) == ["Shown"]
+    department.call(venues.publish_places, {hidden: True, shown: False})
+    assert list(department.published()) == ["Hidden"]
 
 
 def test_import_adds_all_rows_or_none_and_can_be_repeated(department):

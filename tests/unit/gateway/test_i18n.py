@@ -80,7 +80,7 @@ FINDINGS = (
 )
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
 KEY_PREFIXES = (
-    *("place-kind.", "place-kinds."),
+    *("place-kind.", "place-kinds.", "place-import.ask-", "place-figures.shown-", "published-places.good-"),
     *("erasure.kind-", "erasure.reason-", "erasure.state-"),
     *("case-notice.title.", "case-notice.opening.", "case-notice.row.", "case-notice.seal.", "case-notice.copy."),
     "opening.office-lacks-",

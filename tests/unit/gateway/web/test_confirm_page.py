@@ -31,7 +31,7 @@ def staff(role: str, **answers: Any) -> tuple[FakeRpc, GatewayClient]:
 
 
 KNOWN: dict[str, Any] = {
-    "rating.get_place": {"name": {"en": "Clinic"}},
+    "rating.get_own_place": {"name": {"en": "Clinic"}},
     "identity.get_staff_member": {"name": "王五"},
     "identity.list_mandates": {"received": [], "given": [MANDATE]},
 }

@@ -121,6 +121,7 @@ def test_csv_export_has_bounds_and_escapes_formulas() -> None:
     assert (
         dict(zip(head, total, strict=True)).items() >= {"rated": "1235", "score_1": "<5", "good_rate": "0.988"}.items()
     )
+    assert "care homes are counted separately" in total[head.index("note")]
     by = {(row[2], row[3]): dict(zip(head, row, strict=True)) for row in rows}
     assert by["item", "card"]["name"] == "Residence permit"
     assert by["item", "card"]["good_rate"] == ">=0.96"
@@ -135,6 +136,7 @@ def test_a_workbook_has_the_words_of_the_page_and_numbers_as_numbers() -> None:
     names = [str(cell.value) for cell in head]
     whole = dict(zip(names, total, strict=True))
     assert (whole["Ratings"].value, whole["Very dissatisfied"].value) == (1235, "fewer than 5")
+    assert "care homes are counted separately" in whole["Note"].value
     good = whole["Share of good ratings"]
     assert (good.value, good.number_format) == (0.988, "0.0%")
     by = {(row[2].value, row[3].value): dict(zip(names, row, strict=True)) for row in rows}

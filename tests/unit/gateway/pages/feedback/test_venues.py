@@ -4,6 +4,9 @@ import re
 
 import pytest
 
+from onehall.contracts.errors import NotPermitted
+from tests.journeys.browser import Page
+from tests.support.checks import workbooks
 from tests.support.gateway.sessions import signed_in
 
 ENGLISH = {"Accept-Language": "en"}
@@ -26,7 +29,7 @@ def upload(content):
 
 @pytest.mark.parametrize(("encoding", "separator"), [("utf-8-sig", ","), ("gb18030", ";"), ("utf-16", "\t")])
 def test_import_accounts_for_every_line(encoding, separator):
-    lines = "机构名单\n序号,机构名称,所在区县,类型\n1,东篱养老院,示例区,敬老院\n2,咨询台,511602,\n制表人：王芳\n"
+    lines = "机构名单\n序号,机构名称,所在区县,类型\n1,东篱养老院,示例区,敬老院\n2,咨询台,511602,其他\n制表人：王芳\n"
     response, ((rows,),) = upload(lines.replace(",", separator).encode(encoding))
     assert [(row["name"]["zh-Hant"], row["region"], row["kind"]) for row in rows] == [
         ("東籬養老院", "511602", "care-home"),
@@ -37,41 +40,94 @@ def test_import_accounts_for_every_line(encoding, separator):
 
 
 def test_import_names_each_wrong_row_and_adds_nothing():
-    lines = "name,region,kind\nA,511602,\nB,Elsewhere,\nC,511602,hotel\nA,511602,\n,511602,clinic\n"
+    lines = "name,region,kind\nA,511602,other\nB,511602,other\nA,511602,other\n,511602,clinic\n"
     response, calls = upload(lines.encode())
     assert (response.status_code, calls) == (422, [])
-    assert [line for line in range(2, 7) if f">Row {line}" in response.text] == [3, 4, 5, 6]
+    assert [line for line in range(2, 7) if f">Row {line}" in response.text] == [4, 5]
+
+
+def test_import_asks_what_the_words_of_a_bureau_mean():
+    rpc, gateway = officer({"rating.import_places": {"added": 2, "known": []}})
+
+    def answer(response, *values):
+        form = Page(response).form("/place-import")
+        fields = [name for name in form.fields if name.startswith("choice.")]
+        assert rpc.of("rating.import_places") == []
+        return gateway.post(form.path, data=form.values | dict(zip(fields, values, strict=True)))
+
+    lines = "序号,院名,机构类型\n1,东篱,福利院\n2,白鹭,福利院\n3,小苗,儿童福利院\n"
+    asked = gateway.post("/department/place-import", files={"file": ("list.csv", lines.encode())})
+    asked = answer(asked, "B")
+    assert "“福利院”属于哪种类型" in asked.text
+    asked = answer(asked, "510104", "care-home", "leave-out", "B")
+    done = answer(asked, "511602", "care-home", "leave-out", "B")
+    ((rows,),) = rpc.of("rating.import_places")
+    assert [(row["name"]["en"], row["region"], row["kind"]) for row in rows] == [
+        ("东篱", "511602", "care-home"),
+        ("白鹭", "511602", "care-home"),
+    ]
+    assert "第 4 行：3 小苗" in Page(done).text
 
 
 @pytest.mark.parametrize(
     "content",
-    [b"", b"a,b\n1,2\n", b"name,region\n" + b"".join(b"Home %d,511602\n" % n for n in range(501))],
-    ids=["empty", "other headings", "too long"],
+    [
+        b"",
+        b"name,region\n" + b"".join(b"Home,Street %d\n" % n for n in range(101)),
+        b"name,region\n" + b"".join(b"Home %d,511602\n" % n for n in range(501)),
+    ],
+    ids=["empty", "too many questions", "too long"],
 )
 def test_import_refuses_a_useless_file(content):
     response, calls = upload(content)
     assert (response.status_code, calls) == (422, [])
 
 
-def test_department_sees_figures_and_prints_all_posters():
-    figures = {"kind": "clinic", "is_published": False, "rated": 3, "good": 2, "praise": []}
-    figures |= {"complaints": [["not-clean", 1]], "rectifications": [{"id": "r", "status": "open", "is_overdue": True}]}
-    items = [figures | {"id": name, "name": names(name)} for name in ("east", "west")]
+def figures_of(*places, **values):
+    figures = {"region": "511602", "kind": "clinic", "is_published": False, "rated": 3, "good": 2, "praise": []}
+    figures |= {"complaints": [["not-clean", 1]], "rectifications": []}
+    return [figures | {"id": name, "name": names(name)} | values for name in places]
+
+
+def officer_with(items):
     found = {"month": None, "months": ["2026-03"], "items": items, "has_more": False}
-    _, gateway = officer({"rating.list_place_figures": found})
-    page = gateway.get("/department/place-ratings", headers=ENGLISH).text
-    for shown in ("67&nbsp;%", 'href="/work/rectifications/r"', "Overdue", "Do not pass on the comment"):
+    return officer({"rating.list_place_figures": found, "rating.publish_places": None})
+
+
+def test_department_sees_figures_and_prints_all_posters():
+    late = figures_of("west", rectifications=[{"id": "r", "status": "open", "due_state": "overdue"}])
+    _, gateway = officer_with(late + figures_of("east", complaints=[]))
+    page = gateway.get("/department/place-ratings?shown=overdue", headers=ENGLISH).text
+    for shown in ("67%", 'href="/work/rectifications/r"', "Do not pass on the comment"):
         assert shown in page
+    assert "/places/east/" not in page
+    _, without_complaints = officer_with(figures_of("east", complaints=[], rated=0))
+    assert "/places/east/" in without_complaints.get("/department/place-ratings").text
+    _, first, second = workbooks.opened(gateway.get("/department/place-ratings.xlsx").content).values
+    assert (first[0], first[2], first[4], first[6], second[0]) == ("west", 3, "环境不整洁 1", 1, "east")
     posters = gateway.get("/department/place-posters").text
     assert posters.count('class="oh-poster"') == 2
     assert "/rate/places/west" in posters
 
 
-def test_officer_switches_publication_on():
-    rpc, gateway = officer({"rating.get_place": {"id": "p-1", "name": names("East")}, "rating.change_place": None})
+def test_one_press_saves_only_the_changed_publications_of_a_long_list():
+    rpc, gateway = officer_with(figures_of("a") + figures_of(*(f"p{n:03}" for n in range(250)), is_published=True))
+    page = Page(gateway.get("/department/place-ratings"))
+    form = page.form("/place-ratings")
+    gateway.post(form.path, data=form.values | {"published": ["a", *form.values["published"][1:]]})
+    assert rpc.of("rating.publish_places") == [({"a": True, "p000": False},)]
+    following = Page(gateway.get(next(link for link in page.links if "cursor=" in link)))
+    assert following.form("/place-ratings").values["published"][0] == "p099"
+
+
+def test_only_its_officers_open_the_forms_of_a_place():
+    rpc, gateway = officer({"rating.get_own_place": {"id": "p-1", "name": names("East")}, "rating.change_place": None})
     assert "East" in gateway.get("/department/places/p-1/publication").text
     gateway.post("/department/places/p-1/publication", data={"place_kind": "clinic", "is_published": "1"})
     assert rpc.of("rating.change_place") == [("p-1", "clinic", True)]
+    rpc.answers["rating.get_own_place"] = NotPermitted("get_own_place")
+    for form in ("publication", "remove"):
+        assert gateway.get(f"/department/places/p-1/{form}").status_code == 403
 
 
 def test_public_page_lists_by_name_with_each_period():
@@ -79,7 +135,7 @@ def test_public_page_lists_by_name_with_each_period():
     items = [{"name": names("东篱"), "batch": batch}, {"name": names("白鹭"), "batch": None}]
     found = {"districts": KNOWN["regions"], "district": "511602", "kind": "clinic", "batch_size": 30}
     _, gateway = signed_in({"rating.list_published_places": found | {"items": items, "has_more": False}})
-    page = gateway.get("/figures/places", headers=ENGLISH).text
+    page = Page(gateway.get("/figures/places", headers=ENGLISH)).text
     assert page.index("白鹭") < page.index("Too few ratings") < page.index("东篱")
-    for shown in ("January 2026 – February 2026", "about 30 ratings", "Visits are not verified"):
+    for shown in ("January 2026 – February 2026", "90% good", "about 30 ratings", "Visits are not verified"):
         assert shown in page

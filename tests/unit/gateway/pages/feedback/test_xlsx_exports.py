@@ -65,6 +65,12 @@ def test_bad_ratings_have_their_last_day_and_their_officer() -> None:
     assert (row["答复期限"], row["承办人"]) == (datetime.fromisoformat("2026-11-12"), "李四")
 
 
+def test_bad_rating_of_a_place_names_it() -> None:
+    visit = BAD | {"item": None, "case": None, "place_name": {"zh-Hans": "东篱养老院"}}
+    of_case, of_place = downloaded("/work/rectifications?show=mine", visit)
+    assert (of_case.get("地点"), of_place["地点"]) == (None, "东篱养老院")
+
+
 def test_open_messages_have_the_local_time_and_no_text() -> None:
     (row,) = downloaded("/work/messages?shown=mine")
     assert (row["留言编号"], row["提交时间"]) == (MESSAGE["id"], datetime.fromisoformat("2026-11-01T10:03:04"))
