@@ -15,6 +15,7 @@ from services.identity.people.staff import new_staff
 from tests.conftest import PORT, STATE
 from tests.harness.checkout import get_commit
 from tests.journeys.browser import Browser, translate
+from tests.journeys.care_homes import check_care_home
 from tests.journeys.city import DEPARTMENT, PASSWORD, SETTINGS, City, found_city
 from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run, select_sixth
 from tests.journeys.erasure import check_erasure
@@ -227,6 +228,10 @@ def test_an_officer_downloads_the_granted_cases_of_all_journeys(city, subscriber
 def test_two_officers_erase_the_files_and_texts_of_a_journey(city, subscribers):
     (journey,) = travel(city, [Combination.parse("person-web-written-question-nothing")], subscribers)
     check_erasure(journey)
+
+
+def test_a_resident_rates_a_care_home_that_an_officer_has_imported(city):
+    check_care_home(city)
 
 
 def test_personal_data_is_treated_as_declared(city):
