@@ -35,6 +35,7 @@ ICONS: Final = (
     "download",
     "edit",
     "eye",
+    "file-plus",
     "file-text",
     "folders",
     "forms",
@@ -63,6 +64,7 @@ ICONS: Final = (
     "settings",
     "speakerphone",
     "star",
+    "ticket",
     "trash",
     "upload",
     "user",
@@ -70,6 +72,7 @@ ICONS: Final = (
     "user-x",
     "users",
     "world",
+    "x",
     "zoom-in",
     "zoom-out",
 )

@@ -19,8 +19,7 @@ router = Router(prefix="/kiosk")
 
 MAX_NAME: Final = 60
 CHOICES: Final = ("apply", "cases", "progress", "print")
-"""The names of the four buttons on the kiosk's home page. Each name is also the button's path below this page, and the
-name of its picture in `kiosk/parts.html`."""
+"""The names of the four buttons on the kiosk's home page. Each name is also the button's path below this page."""
 
 Words = Annotated[str, Query(max_length=200)]
 

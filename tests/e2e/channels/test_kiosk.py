@@ -43,6 +43,11 @@ MEASURED = """() => {
     };
 }"""
 
+OUT_OF_REACH = """() => [...document.querySelectorAll("a:not(.govuk-skip-link), button")].filter((each) => {
+    const box = each.getBoundingClientRect();
+    return box.height && (box.top < innerHeight / 2 || box.bottom > innerHeight);
+}).map((each) => each.outerHTML)"""
+
 
 @contextmanager
 def kiosk_page(
@@ -200,6 +205,9 @@ def test_every_kiosk_page_is_large_and_accessible(
         for path in ("/kiosk/", f"/kiosk/cases/{number}", "/kiosk/idle"):
             page.goto(path)
             require_large(page, language)
+        for path in ("/kiosk/", "/kiosk/apply", "/kiosk/apply/by-theme"):
+            page.goto(path)
+            assert page.evaluate(OUT_OF_REACH) == [], "somebody in a wheelchair reaches only the lower half"
 
 
 def require_large(page: Page, language: str) -> None:

@@ -106,7 +106,8 @@ def test_code_page_redirects_back_without_a_pending_sign_in() -> None:
 def test_home_page_has_four_choices_and_makes_no_rpc() -> None:
     rpc, gateway = at(None, {})
     page = gateway.get("/kiosk/", headers=PAGE).text
-    assert re.findall(r'class="oh-choice[^"]*" href="([^"]+)"', page) == [f"/kiosk/{choice}" for choice in CHOICES]
+    tiles = re.findall(r'class="oh-choice[^"]*" href="([^"]+)"', page)
+    assert tiles == [f"/kiosk/{choice}" for choice in (*CHOICES, "halls")]
     assert rpc.calls == []
 
 
@@ -134,7 +135,8 @@ def test_names_and_numbers_are_masked_and_no_link_leaves_the_kiosk() -> None:
         words = re.sub(r"<[^>]*>", " ", page)
         assert "张三" not in words, path
         assert NUMBER not in words, path
-        links = re.findall(r'(?:href|action)="([^"]+)"', page.partition("<body")[2])
+        # an icon's `href` names its drawing, and leads nowhere
+        links = re.findall(r'(?<!<use )(?:href|action)="([^"]+)"', page.partition("<body")[2])
         assert links
         assert [link for link in links if not link.startswith(("/kiosk/", "#", "?"))] == [], path
 
