@@ -26,6 +26,7 @@ const keep = async () => {
   copy.removeAttribute("id");
   // the copy cannot know whether the certificate is still valid when it is shown
   copy.querySelector(".govuk-tag")?.remove();
+  copy.querySelector("details")?.removeAttribute("open");
   const photo = copy.querySelector("img");
   if (photo) photo.src = await asText(photo.src);
   const { name, until } = card.dataset;

@@ -25,8 +25,11 @@ const showCertificates = (kept) => {
   for (const { name, until, page } of kept) {
     const row = section.querySelector("template").content.cloneNode(true);
     row.querySelector("summary span").textContent = name;
-    row.querySelector("[data-over]").hidden = !until || today <= until;
-    row.querySelector("[data-card]").append(document.adoptNode(new DOMParser().parseFromString(page, "text/html").body.firstChild));
+    const isOver = Boolean(until) && today > until;
+    const card = document.adoptNode(new DOMParser().parseFromString(page, "text/html").body.firstChild);
+    card.classList.toggle("oh-shown--over", isOver);
+    row.querySelector("[data-over]").hidden = !isOver;
+    row.querySelector("[data-card]").append(card);
     section.append(row);
   }
   section.hidden = kept.length === 0;

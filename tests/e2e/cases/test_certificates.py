@@ -3,6 +3,7 @@ a form is begun."""
 
 from __future__ import annotations
 
+import base64
 import re
 from datetime import UTC, datetime, timedelta
 from io import BytesIO
@@ -36,6 +37,7 @@ from tests.support.factories.sample_files import PDF, picture
 
 pytestmark = pytest.mark.slow
 
+LAPTOP = {"width": 1366, "height": 650}
 SHORT = "short-permit"
 """The code of an item that the tests publish. It is the residence permit, but valid for only a month, so that it can be
 renewed at once."""
@@ -59,6 +61,27 @@ def short_permit(onehall, platform, tmp_path_factory) -> str:
     onehall("catalogue", "publish", str(file))
     wait_for_item(platform, SHORT)
     return SHORT
+
+
+DECODE = """async (screenshot) => {
+    const { decodeQR } = await import("/static/build/qr/decode.js");
+    const image = Object.assign(new Image(), { src: `data:image/png;base64,${screenshot}` });
+    await image.decode();
+    const drawing = new OffscreenCanvas(image.width, image.height).getContext("2d");
+    drawing.drawImage(image, 0, 0);
+    return decodeQR(drawing.getImageData(0, 0, image.width, image.height));
+}"""
+
+
+def scan(shown: Page, reader: Page) -> str:
+    """Return the text of the QR code on a screenshot of the whole window. `reader` runs the app's decoder."""
+    return str(reader.evaluate(DECODE, base64.b64encode(shown.screenshot()).decode()))
+
+
+def width_of_code(page: Page) -> float:
+    box = page.locator(".oh-shown__qr").bounding_box()
+    assert box is not None
+    return box["width"]
 
 
 def pressed(page: Page, selector: str) -> str:
@@ -97,22 +120,25 @@ def test_a_certificate_that_ends_soon_is_renewed_with_two_clicks(
         assert "card.pdf" in str(documents), "the earlier documents were taken over"
 
 
-def test_a_certificate_is_shown_with_a_code_that_verifies_it(browser, base, people, short_permit):  # noqa: F811
-    number = people.file(item=short_permit).raise_for_status().json()["number"]
+def test_a_certificates_code_is_read_small_and_enlarges_without_scripts(browser, base, people):  # noqa: F811
+    number = people.file_with_photo()
     people.close(number)
-    with visiting(browser, base) as page:
-        page.set_viewport_size({"width": 390, "height": 844})
+    with visiting(browser, base, scripts=False) as page, visiting(browser, base) as reader:
+        reader.goto("/verify")
         open_signed_in(page, f"/login/start?next=/certificates/{number}-1")
-        drawn = page.locator(".oh-shown__qr").bounding_box()
-        assert drawn is not None
-        assert drawn["width"] > 280, "a scanner must be able to read the code from a distance"
-        assert drawn["y"] + drawn["height"] < 844, "the code must be visible without scrolling"
         expect(page.locator(".oh-shown .govuk-tag")).to_have_text(translate("result-status.valid"))
-        page.set_viewport_size({"width": 1366, "height": 650})
-        expect(page.locator(".oh-shown__qr")).to_be_in_viewport(ratio=1)
-        code = page.locator(".oh-shown__code .oh-number").inner_text()
-        page.goto(f"/verify/{code}")
-        expect(page.get_by_text(translate("verify.is-valid"))).to_be_visible()
+        verify_url = f"{base}/verify/{page.locator('.oh-shown__code .oh-number').inner_text()}"
+        for screen in (PHONE, LAPTOP):
+            page.set_viewport_size(screen)
+            assert width_of_code(page) <= 200
+            assert scan(page, reader) == verify_url
+            page.get_by_text(translate("certificates.enlarge")).click()
+            assert width_of_code(page) > 280, "a scanner must be able to read the code from a distance"
+            assert scan(page, reader) == verify_url
+            expect(page.locator(".oh-shown__photo")).to_be_in_viewport(ratio=1)
+            page.get_by_text(translate("certificates.reduce")).click()
+        reader.goto(verify_url)
+        expect(reader.get_by_text(translate("verify.is-valid"))).to_be_visible()
 
 
 @pytest.mark.parametrize("address", ["/certificates/{}-1", long("/cases/{}/result"), long("/cases/{}")])
@@ -182,6 +208,8 @@ def test_a_certificate_is_stored_for_offline_use_until_its_holder_signs_out(brow
         phone.goto("/app/certificates")
         expect(phone.locator("[data-certificates] .oh-shown__code")).to_contain_text(code)
         expect(phone.locator("[data-certificates] .oh-shown__qr svg")).to_be_visible()
+        phone.get_by_text(translate("certificates.enlarge")).click()
+        assert width_of_code(phone) > 280
         expect(phone.locator("[data-certificates] .oh-shown")).to_contain_text("Status at")
         expect(phone.locator("[data-certificates] .oh-shown .govuk-tag")).to_have_count(0)
         sign_out_online(phone)

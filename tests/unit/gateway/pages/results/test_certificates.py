@@ -70,6 +70,36 @@ def test_a_code_is_shown_only_of_what_may_still_be_given_out(status, has_code) -
     assert ("oh-qr__svg" in page) == has_code
 
 
+@pytest.mark.parametrize(
+    ("state", "words", "is_over", "must_act"),
+    [
+        ({}, "Valid", False, False),
+        ({"status": "expired"}, "Expired", True, True),
+        ({"status": "expired", "may_renew": False}, "Expired", True, False),
+        (
+            {"status": "expired", "is_renewal_pending": True, "is_deemed_renewed": True},
+            "Counts as renewed",
+            False,
+            False,
+        ),
+        ({"status": "revoked", "may_renew": False, "ended_at": "2026-12-01T02:00:00Z"}, "No longer valid", True, False),
+    ],
+)
+def test_the_card_says_its_status_in_words(state, words, is_over, must_act) -> None:
+    _, gateway = signed_in({"cases.get_certificate": CERTIFICATE | state})
+    card, _, below = gateway.get(f"/certificates/{NUMBER}", headers=EN).text.partition("</article>")
+    assert f"{words}</strong>" in card
+    assert ("oh-shown--over" in card) == is_over
+    assert ("oh-card--warm" in below) == must_act
+    assert ("Valid until" in card) == ("ended_at" not in state), "a revoked card must not promise its former last day"
+
+
+def test_granted_entries_follow_the_name_on_the_card() -> None:
+    _, gateway = signed_in({"cases.get_certificate": CERTIFICATE})
+    page = gateway.get(f"/certificates/{NUMBER}", headers=EN).text
+    assert page.index(">张晓兰<") < page.index("6123.40 &lt;b&gt;") < page.index("</article>")
+
+
 def test_photo_url_belongs_to_the_channel_of_the_session() -> None:
     answers = {"cases.get_certificate": CERTIFICATE | {"photo": "f-1"}}
     _, web = signed_in(answers)
