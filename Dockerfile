@@ -29,17 +29,17 @@ ENV PIP_INDEX_URL=$PIP_INDEX_URL \
 
 # The locked requirements, from wheels only: nothing is compiled, so nothing here needs a compiler
 FROM start AS environment
-COPY requirements.lock ./
+COPY requirements/production.lock ./
 RUN python -m venv /opt/onehall \
-    && /opt/onehall/bin/python -m pip install --require-hashes --no-deps --only-binary=:all: -r requirements.lock
+    && /opt/onehall/bin/python -m pip install --require-hashes --no-deps --only-binary=:all: -r production.lock
 
 
 # Builds the project's wheel, which contains the page styles and the fonts of documents. Node.js makes both, and
 # comes from a Python package. Of the development requirements, only setuptools is needed
 FROM environment AS wheel
 WORKDIR /build
-COPY requirements-dev.lock deploy/setup/node.lock ./
-RUN sed -n '/^setuptools==/,/[^\\]$/p' requirements-dev.lock > build.lock \
+COPY requirements/development.lock deploy/setup/node.lock ./
+RUN sed -n '/^setuptools==/,/[^\\]$/p' development.lock > build.lock \
     && /opt/onehall/bin/python -m pip install --require-hashes --no-deps --only-binary=:all: -r build.lock -r node.lock
 COPY . .
 RUN /opt/onehall/bin/python -m pip wheel --no-deps --no-build-isolation --wheel-dir /wheels .

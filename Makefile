@@ -97,8 +97,8 @@ bench: setup ## measure speed and cost (ARGS=--help lists the benchmarks)
 	@$(BIN)/python -m bench $(ARGS)
 
 lock: setup ## resolve the locked requirements again (ARGS=--upgrade takes newer versions)
-	@$(LOCK) $(ARGS) --output-file=requirements.lock requirements.in
-	@$(LOCK) $(ARGS) --output-file=requirements-dev.lock requirements-dev.in
+	@$(LOCK) $(ARGS) --output-file=requirements/production.lock requirements/production.in
+	@$(LOCK) $(ARGS) --output-file=requirements/development.lock requirements/development.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/local.lock deploy/setup/local.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/requirements.lock deploy/setup/requirements.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/database.lock deploy/setup/database.in

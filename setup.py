@@ -53,9 +53,11 @@ class SourcesWithCommit(sdist):
         record_commit(Path(base_dir))
 
 
-local = [each for each in locked("requirements-dev.lock") if each.split("==")[0] in names("requirements-local.in")]
+local = [
+    each for each in locked("requirements/development.lock") if each.split("==")[0] in names("requirements/local.in")
+]
 setup(
     cmdclass={"build_py": BuildWithGeneratedFiles, "sdist": SourcesWithCommit},
-    install_requires=locked("requirements.lock"),
+    install_requires=locked("requirements/production.lock"),
     extras_require={"local": local},
 )

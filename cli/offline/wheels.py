@@ -64,9 +64,9 @@ def needed(checkout: Path) -> dict[str, str]:
     """Return the locked requirements of a platform on one machine, by their names, as they are in the lock files."""
     production, development = (
         {found[1]: found[0] for found in _LOCKED.finditer((checkout / name).read_text())}
-        for name in ("requirements.lock", "requirements-dev.lock")
+        for name in ("requirements/production.lock", "requirements/development.lock")
     )
-    local = (checkout / "requirements-local.in").read_text().splitlines()
+    local = (checkout / "requirements/local.in").read_text().splitlines()
     names = {"pip", *(line for line in local if line and not line.startswith(("#", "-")))}
     return production | {name: development[name] for name in _with_dependencies(names) if name in development}
 

@@ -1,4 +1,4 @@
-"""`python -m deploy.check.imports` finds imports of packages that no `requirements*.in` declares, with deptry.
+"""`python -m deploy.check.imports` finds imports of packages that no `requirements/*.in` declares, with deptry.
 
 Such a package is installed only as long as another one happens to need it. Each part of the code is compared with the
 requirements that are installed where it runs, so production code cannot import a development tool either.
@@ -13,9 +13,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
-PRODUCTION: Final = ("requirements.in",)
-LOCAL: Final = (*PRODUCTION, "requirements-local.in")
-DEVELOPMENT: Final = (*LOCAL, "requirements-dev.in")
+PRODUCTION: Final = ("requirements/production.in",)
+LOCAL: Final = (*PRODUCTION, "requirements/local.in")
+DEVELOPMENT: Final = (*LOCAL, "requirements/development.in")
 PARTS: Final = {
     PRODUCTION: ("onehall", "chassis", "services", "gateway", "cli"),
     LOCAL: ("cli/local",),

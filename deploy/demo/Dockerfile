@@ -25,9 +25,9 @@ ARG PIP_TRUSTED_HOST=
 ENV PATH=/opt/onehall/bin:$PATH \
     PIP_DISABLE_PIP_VERSION_CHECK=1 \
     PIP_NO_CACHE_DIR=1
-COPY requirements.lock deploy/setup/local.lock /locks/
+COPY requirements/production.lock deploy/setup/local.lock /locks/
 RUN python -m venv /opt/onehall \
-    && /opt/onehall/bin/pip install --require-hashes --no-deps --only-binary=:all: -r /locks/requirements.lock -r /locks/local.lock
+    && /opt/onehall/bin/pip install --require-hashes --no-deps --only-binary=:all: -r /locks/production.lock -r /locks/local.lock
 
 
 # The wheel contains the page styles and the fonts of documents. Node.js makes both

@@ -15,14 +15,13 @@ from setuptools.build_meta import *  # noqa: F403 (the functions that a build ca
 HERE = Path(__file__).resolve().parent
 REPOSITORY = HERE.parent.parent
 PACKAGES = HERE / "packages"
-ALIASES = ("contracts.py", "departments.py")
 
 
 def copy_packages() -> None:
     shutil.rmtree(PACKAGES, ignore_errors=True)
     shutil.copytree(REPOSITORY / "onehall", PACKAGES / "onehall", ignore=shutil.ignore_patterns("__pycache__"))
-    for name in ALIASES:
-        shutil.copy(REPOSITORY / name, PACKAGES / name)
+    for alias in (REPOSITORY / "deploy/aliases").glob("*.py"):
+        shutil.copy(alias, PACKAGES)
     runpy.run_path(str(REPOSITORY / "onehall/contracts/release.py"))["record_commit"](PACKAGES)
     runpy.run_path(str(HERE / "alias_stubs.py"))["write_alias_stubs"](PACKAGES)
 

@@ -22,11 +22,11 @@ RUN_STANDALONE = (PYTHON, "gateway/styles/standalone.py")
 UV = FOLDER / "bin" / "uv"
 UV_LOCK = "deploy/setup/requirements.lock"
 
-LOCKS = ("requirements.lock", "deploy/setup/local.lock")
-DEVELOPMENT_LOCK = "requirements-dev.lock"
+LOCKS = ("requirements/production.lock", "deploy/setup/local.lock")
+DEVELOPMENT_LOCK = "requirements/development.lock"
 OURSELVES = ("--no-build-isolation", "--no-deps", "--editable", ".")
 
-STAMP = BuildStamp(FOLDER / "set-up-from", (*LOCKS, UV_LOCK, "requirements.in", "pyproject.toml"))
+STAMP = BuildStamp(FOLDER / "set-up-from", (*LOCKS, UV_LOCK, "requirements/production.in", "pyproject.toml"))
 DEVELOPMENT_STAMP = BuildStamp(FOLDER / "development-set-up-from", (DEVELOPMENT_LOCK,))
 
 

@@ -48,10 +48,8 @@ def wheel(tmp_path_factory):
     """The wheel, built by way of the source distribution."""
     checkout = tmp_path_factory.mktemp("checkout")
     ignored = shutil.ignore_patterns("__pycache__", "packages", "build")
-    for name in ("onehall", "deploy/departments"):
+    for name in ("onehall", "deploy/departments", "deploy/aliases"):
         shutil.copytree(ROOT / name, checkout / name, ignore=ignored)
-    for name in ("contracts.py", "departments.py"):
-        shutil.copy(ROOT / name, checkout)
     (checkout / ".git").mkdir()
     (checkout / ".git" / "HEAD").write_text(f"{'1a2b3c' * 6}4d5e\n")
     build = [sys.executable, "-m", "build", "--no-isolation", "--outdir", checkout, checkout / "deploy/departments"]

@@ -597,13 +597,14 @@ def test_the_http_route_of_the_guide_targets_our_gateway() -> None:
 
 @pytest.mark.slow
 def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
-    packages = ("contracts.py", "chassis", "services", "gateway", "departments.py", "cli", "onehall")
+    packages = ("chassis", "services", "gateway", "cli", "onehall")
     listed = subprocess.run(["git", "ls-files", *packages], cwd=ROOT, capture_output=True, text=True, check=True)
     files = [name for name in listed.stdout.splitlines() if (ROOT / name).is_file()]
-    locks = ("requirements.lock", "requirements-dev.lock", "requirements-local.in")
+    locks = ("requirements/production.lock", "requirements/development.lock", "requirements/local.in")
     recipe = ("pyproject.toml", "setup.py", "MANIFEST.in", "deploy/departments/alias_stubs.py")
+    aliases = ("deploy/aliases/contracts.py", "deploy/aliases/departments.py")
     runbooks = re.findall(r"^!(docs/.+)", (ROOT / ".dockerignore").read_text(), re.MULTILINE)
-    for name in (*files, *locks, *recipe, *runbooks, "README.md", "LICENSE"):
+    for name in (*files, *locks, *recipe, *aliases, *runbooks, "README.md", "LICENSE"):
         (tmp_path / "source" / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, tmp_path / "source" / name)
     for made in ("gateway/static/build", "gateway/printing/fonts/build"):
@@ -622,7 +623,7 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     packed = set(zipfile.ZipFile(wheel).namelist())
     # the sources of the styles are needed only for building
     assert {name for name in files if not name.startswith("gateway/styles/")} - packed == set()
-    assert "departments-stubs/api.pyi" in packed
+    assert {"contracts.py", "departments.py", "departments-stubs/api.pyi"} <= packed
     assert [name for name in packed if name.startswith("gateway/fonts/")] == []
 
     zipfile.ZipFile(wheel).extractall(tmp_path / "installed")
@@ -640,7 +641,7 @@ def test_the_image_is_built_from_every_package_and_locked_tools() -> None:
     let_in = (ROOT / ".dockerignore").read_text().splitlines()
     assert {f"!{package}" for package in packages} <= set(let_in)
 
-    dockerfile, lock = (ROOT / "Dockerfile").read_text(), (ROOT / "requirements-dev.lock").read_text()
+    dockerfile, lock = (ROOT / "Dockerfile").read_text(), (ROOT / "requirements/development.lock").read_text()
     tool = re.search(r"'/\^(\S+)==/", dockerfile)
     assert tool
     assert f"\n{tool[1]}==" in lock

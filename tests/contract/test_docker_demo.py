@@ -105,7 +105,12 @@ def test_its_build_gets_every_package_and_file_and_nothing_by_default() -> None:
 
 
 def test_git_for_windows_checks_out_scripts_and_locks_with_lf(tmp_path: Path) -> None:
-    files = ["deploy/demo/start.sh", "deploy/compose/settings.sh", "requirements.lock", "cli/demo/meal-service.docx"]
+    files = [
+        "deploy/demo/start.sh",
+        "deploy/compose/settings.sh",
+        "requirements/production.lock",
+        "cli/demo/meal-service.docx",
+    ]
     command = ["git", "-c", "core.autocrlf=true", "checkout-index", f"--prefix={tmp_path}/", *files]
     subprocess.run(command, cwd=ROOT, check=True)
     for file in files[:-1]:

@@ -9,7 +9,7 @@ import pytest
 
 from cli.local.state import ROOT
 
-LOCAL_PACKAGES = [line for line in (ROOT / "requirements-local.in").read_text().split("\n") if line.isalnum()]
+LOCAL_PACKAGES = [line for line in (ROOT / "requirements/local.in").read_text().split("\n") if line.isalnum()]
 
 IN_THE_IMAGE = f"""
 import sys

@@ -18,7 +18,7 @@ def test_the_command_loads_nothing_of_the_platform() -> None:
 
 
 def test_package_dependencies_match_those_of_the_platform() -> None:
-    """`requirements.in` gives the reasons for limits on versions."""
+    """`requirements/production.in` gives the reasons for limits on versions."""
     package = tomllib.loads((ROOT / "deploy" / "departments" / "pyproject.toml").read_text())
-    platform = (ROOT / "requirements.in").read_text().splitlines()
+    platform = (ROOT / "requirements/production.in").read_text().splitlines()
     assert set(package["project"]["dependencies"]) - set(platform) == set()

@@ -250,7 +250,7 @@ def test_make_run_installs_the_local_packages_in_the_versions_of_the_tests():
         for lock in ("deploy/setup/local.lock", environment.DEVELOPMENT_LOCK)
     )
     assert local.items() <= development.items()
-    assert set(re.findall(r"^\w[\w-]*", Path("requirements-local.in").read_text(), re.MULTILINE)) <= local.keys()
+    assert set(re.findall(r"^\w[\w-]*", Path("requirements/local.in").read_text(), re.MULTILINE)) <= local.keys()
 
 
 def test_a_build_runs_before_any_library_is_installed(tmp_path):
