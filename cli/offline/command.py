@@ -84,8 +84,7 @@ def _make(new_bundle: Bundle, methods: tuple[str, ...]) -> str:
         new_bundle.checkout / "deploy/setup/install-packages.sh",
     ):
         shutil.copyfile(script, new_bundle.folder / script.name)
-    for changelog in new_bundle.checkout.glob("CHANGELOG*.md"):
-        shutil.copyfile(changelog, new_bundle.folder / changelog.name)
+    shutil.copyfile(new_bundle.checkout / "CHANGELOG.md", new_bundle.folder / "CHANGELOG.md")
     shutil.copytree(new_bundle.checkout / "docs", new_bundle.folder / "docs")
     (new_bundle.folder / "architecture").write_text(f"{new_bundle.architecture}\n")
     return checksums.write(new_bundle.folder)

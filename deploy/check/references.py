@@ -32,6 +32,7 @@ NOT_OURS: Final = (
 _UNTRACKED_FOLDERS: Final = {"__pycache__", "build", "node_modules", "own", "var"}
 _SKIPPED: Final = (
     "CHANGELOG",
+    "docs/zh-Hans/CHANGELOG.md",
     "tests/released/",
     "tests/contract/released/",
     "tests/unit/deploy/test_references.py",

@@ -31,7 +31,7 @@ def site_menu(root: Path) -> Menu:
     translated = docs / "zh-Hans"
     start: Menu = ["README.md", *_in_order(root, docs, "*.md"), "CHANGELOG.md", "SECURITY.md"]
     chinese: Menu = ["README.zh-Hans.md", *_in_order(root, translated, "*.md"), *_sections(root, translated, CHINESE)]
-    return [{"Start": start}, *_sections(root, docs, ENGLISH), {"简体中文": [*chinese, "CHANGELOG.zh-Hans.md"]}]
+    return [{"Start": start}, *_sections(root, docs, ENGLISH), {"简体中文": chinese}]
 
 
 def _sections(root: Path, docs: Path, titles: dict[str, str]) -> Menu:

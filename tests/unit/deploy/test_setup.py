@@ -84,6 +84,7 @@ def test_the_development_packages_are_installed_again_after_an_older_release(tmp
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(environment, "_works", lambda: True)
     environment.FOLDER.mkdir()
+    Path(environment.DEVELOPMENT_LOCK).parent.mkdir()
     Path(environment.DEVELOPMENT_LOCK).touch()
     environment.DEVELOPMENT_STAMP.save()
 

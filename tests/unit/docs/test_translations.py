@@ -13,9 +13,10 @@ from tests.support.repository import ROOT
 
 def translations() -> dict[str, str]:
     """Return the name of each translated page, and that of its original. `README.zh-Hans.md` stands beside `README.md`,
-    and the pages of `docs` have theirs in a folder `zh-Hans` there."""
+    and the pages of `docs` have theirs in a folder `zh-Hans` there. So has the changelog."""
     names = files("*.zh-Hans.md", "docs/*/*.md")
-    return {name: name.replace("zh-Hans.", "").replace("/zh-Hans/", "/") for name in names if "zh-Hans" in name}
+    originals = {name: name.replace("zh-Hans.", "").replace("/zh-Hans/", "/") for name in names if "zh-Hans" in name}
+    return originals | {"docs/zh-Hans/CHANGELOG.md": "CHANGELOG.md"}
 
 
 @pytest.mark.parametrize(("translation", "original"), translations().items())
