@@ -119,12 +119,7 @@ def is_members_id(name: str) -> bool:
     return is_own_id(_PROOF_OF_IDENTITY.sub("身份证", name))
 
 
-def is_applicants_proof_of_identity(name: str) -> bool:
-    """Return whether this is 申请人身份证明. Unlike an ID card, that is something which a company has, too."""
-    return names_applicant(name) and _PROOF_OF_IDENTITY.search(name) is not None and is_members_id(name)
-
-
 def has_agent_id(name: str) -> bool:
-    """Return whether this material includes the ID card of whoever acts for a company. A wrong yes keeps the file from
-    their colleagues, and waives it only if an editor has marked it as the filer's own card."""
+    """Return whether this material includes the ID card of whoever acts for a company. A wrong yes only keeps the file
+    from their colleagues."""
     return _AGENT_ID.search(name) is not None

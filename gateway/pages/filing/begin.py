@@ -80,7 +80,6 @@ def _show(page: Page, start: Start, *, status: int = 200, error: str = "") -> Re
         status=status,
         item=start.item,
         start=start,
-        is_company=page.actor.is_company,
         situation=situation,
         documents=[each for each in situation.documents_of(start.item) if each["source"] == "applicant"],
         offers=offers(start.item, page.translate),

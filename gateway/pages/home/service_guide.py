@@ -157,7 +157,7 @@ class ServiceGuide:
         is_certificate = not item.get("generated") and "photograph" not in document.get("proofs", ())
         if document.get("electronic") and is_certificate:
             keys.append("item.electronic")
-        if document.get("is_own_id") and item["audience"] != "organisation":
+        if document.get("is_own_id"):
             keys.append("own-id.hint")
         is_own_licence = document.get("holder") == "applicant" and "company-licence" in document["proofs"]
         if is_own_licence and item["audience"] != "individual":

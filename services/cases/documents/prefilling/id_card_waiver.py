@@ -8,9 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.domain.document_name_detection import has_agent_id, is_applicants_proof_of_identity
 from onehall.contracts.actors import IN_PERSON
-from onehall.contracts.questions import Document
 from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME, OF_COMPANY
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.subject import Subject
@@ -24,26 +22,18 @@ def is_identified(tx: Transaction, subject: Subject, sources: Mapping[str, str] 
     The pages of a draft do not load the account. They pass the `sources` of the answers that were filled in.
     """
     item, answers = subject.item, subject.answers
-    cards = [document for document in item.documents if document.is_own_id]
-    if not cards or subject.is_somebody_else or tx.actor.acr < IN_PERSON:
+    if (
+        subject.is_somebody_else
+        or tx.actor.acr < IN_PERSON
+        or not any(document.is_own_id for document in item.documents)
+    ):
         return False
-    if tx.actor.is_company and not all(_is_verified_for_company(card) for card in cards):
+    if tx.actor.is_company and any(document.is_own_id and document.part_of for document in item.documents):
+        # in 本人及经办人身份证, whoever files for the company is the second person, and an employee the first
         return False
     if tx.account is not None:
         return is_about_account(item, answers, tx.account)
     return sources is not None and all(sources.get(name) == ACCOUNT for name in _identifying(item, answers))
-
-
-def _is_verified_for_company(card: Document) -> bool:
-    """A company has no ID card, so a plain 身份证 may be an employee's, an owner's or the representative's.
-
-    It is waived only if its name says that it is the card of whoever files, or the company's own proof of identity.
-    """
-    if card.part_of:
-        # in 本人及经办人身份证, whoever files for the company is the second person, and an employee the first
-        return False
-    name = card.name["zh-Hans"]
-    return has_agent_id(name) or is_applicants_proof_of_identity(name)
 
 
 def is_by_representative(

@@ -3,7 +3,6 @@
 import csv
 import json
 import uuid
-from contextlib import nullcontext
 from dataclasses import replace
 
 import pytest
@@ -11,7 +10,6 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceUnavailable
-from onehall.contracts.questions.form import ID_CARD
 from services.cases.catalogue import cache
 from services.cases.catalogue.links import model
 from services.cases.catalogue.source import publishing
@@ -275,24 +273,6 @@ def test_whoever_files_for_a_company_is_not_the_person_that_a_part_names(city):
     assert city.file("care", IN_PERSON, form=form, account=account_for(form), documents=[])
     with pytest.raises(InvalidInput, match=f"/documents/{city.document('care', 1)['code']}"):
         city.file("care", replace(COMPANY, acr=3), form=form, account=account, documents=[])
-
-
-@pytest.mark.parametrize(
-    ("code", "card", "is_waived"),
-    [
-        ("plain", "身份证", False),
-        ("named", "申请人身份证", False),
-        ("proof", {"name": "申请人身份证明", "proofs": [ID_CARD], "holder": "applicant"}, True),
-        ("agents", {"name": "经办人身份证", "is_own_id": True}, True),
-    ],
-)
-def test_a_company_uploads_an_id_card_unless_the_item_says_whose_it_is(city, code, card, is_waived):
-    city.publish(guide(code, "培训补贴申领") | {"audience": "any", "documents": {"m-0": card}})
-    form = city.example(code)
-    assert city.file(code, IN_PERSON, form=form, account=account_for(form), documents=[])
-    account = account_for(form, company={"name": "棋社", "credit_code": "", "address": "", "is_deregistered": False})
-    with nullcontext() if is_waived else pytest.raises(InvalidInput, match="/documents/m-0"):
-        city.file(code, replace(COMPANY, acr=3), form=form, account=account, documents=[])
 
 
 def test_a_sheet_has_parts_and_situations(city, tmp_path):
