@@ -36,7 +36,7 @@ _DESKS: Final = (
         "civil-affairs",
         ("民政咨询台", "民政諮詢台", "Civil affairs help desk"),
         good=(84, 88, 71, 80, 76, 69, 72, 61, 58, 55, 38, 49, 46),
-        bad=(5, 5, 6, 5, 6, 9, 6, 5, 9, 8, 6, 10, 9),
+        bad=(4, 5, 6, 5, 6, 9, 6, 5, 9, 8, 6, 10, 9),
     ),
     _Desk(
         "medical-insurance",

@@ -22,10 +22,11 @@ from onehall.contracts.correction_reasons import UNREADABLE
 
 MONTHS: Final = 13
 """A year, and before it the month with which its last one is compared."""
-ORDINARY: Final = (4, 6, 15, 17, 14, 15, 12, 10, 11, 9, 5, 8, 4)
+ORDINARY: Final = (4, 10, 20, 16, 14, 15, 12, 10, 11, 8, 5, 8, 4)
 """How many cases go well in each month, the last one first. The last two months also have `OF_OTHER_ITEMS`."""
-ORDINARY_ITEMS: Final = (PERMIT, CARD, SOLE_TRADER, MEALS)
-"""They need no specimens, which take time to draw."""
+ORDINARY_ITEMS: Final = (PERMIT, CARD, SOLE_TRADER, MEALS, SOLE_TRADER, MEALS)
+"""They need no specimens, which take time to draw. Each of the 80 people applies for an item once, and the other
+stories use up many permits and cards."""
 SLOW: Final = {0: 14, 1: 4, 12: 2}
 LATE: Final = {0: 15, 1: 1, 5: 1, 8: 1, 9: 1}
 UNREADABLE_PHOTOS: Final = {0: 13, 1: 3, 12: 1}
@@ -61,11 +62,9 @@ class Year:
         month = event_history.after(self._today.replace(day=1), -1 - ago)
         for n in range(ORDINARY[ago]):
             item = ORDINARY_ITEMS[n % len(ORDINARY_ITEMS)]
-            if not self._work.can_file(item):
-                continue
-            day = add_days(WEEKDAYS, month, n % 10)
-            # A rating takes time, and the earlier months have those of `sample_help_desks`.
-            yield self._approved(item, day, 1) if ago in OF_OTHER_ITEMS else self._delivered(item, day, 1)
+            if self._work.can_file(item):
+                # These are not rated, which takes time: each month has the ratings of `sample_help_desks`.
+                yield self._delivered(item, add_days(WEEKDAYS, month, n % 10), 1)
         for n in range(SLOW.get(ago, 0)):
             yield self._approved(PERMIT, add_days(WEEKDAYS, month, n % 10), SLOW_DAYS)
         for n in range(UNREADABLE_PHOTOS.get(ago, 0)):
