@@ -106,7 +106,7 @@
   grid(columns: (1fr, 1fr), column-gutter: 9mm, row-gutter: 8mm, ..said.charts.map(chart))
 }
 
-#block(breakable: false, {
+#block(breakable: false, above: 8mm, {
   heading(level: 2, words.history)
   set text(size: 8.5pt)
   table(
