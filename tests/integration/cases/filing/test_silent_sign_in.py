@@ -7,6 +7,8 @@ from dataclasses import replace
 import pytest
 
 from onehall.contracts.errors import SignInTooOld
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from tests.support.cases.bundles import bundle_of, compiled
 from tests.support.cases.driver import Driver
 
 pytestmark = pytest.mark.no_retry
@@ -48,6 +50,28 @@ def test_a_correction_may_change_everything_but_the_account(driver, silent):
     with pytest.raises(SignInTooOld):
         correct(driver, number, silent, account_number=OTHER_ACCOUNT)
     correct(driver, number, silent, invoice_number="A1234567890")
+
+
+def test_the_account_of_a_bundles_waiting_part_cannot_be_changed_either(driver, silent):
+    terms = {"department": "civil-affairs", "region": "511602", "promised_days": 5, "statutory_days": 20}
+    payout = {"payee": {"title": "收款账号", "kind": "bank-account"}, "reason": "申请理由"}
+    parts = compiled(
+        {
+            "shop": terms | {"code": "shop", "name": "企业登记", "asks": {"企业": {"firm": "企业名称"}}},
+            "grant": terms | {"code": "grant", "name": "创业补贴", "asks": {"补贴": payout}},
+        }
+    )
+    bundle = bundle_of(parts, [{"item": "shop"}, {"item": "grant", "needs": ["shop"]}])
+    driver.catalogue = Catalogue(map(ServiceItem, [*parts.values(), bundle]))
+    number = driver.call("submit_joint_application", "restaurant", driver.example("restaurant"))["number"]
+
+    def correct_part(**answers):
+        form = driver.example("grant", **answers)
+        driver.call("act_on_joint_case", number, "correct", "grant", form, actor=silent)
+
+    with pytest.raises(SignInTooOld):
+        correct_part(payee=OTHER_ACCOUNT)
+    correct_part(reason="开业")
 
 
 def officer_of(driver):
