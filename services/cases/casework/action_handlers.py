@@ -9,7 +9,7 @@ from typing import Final
 
 from chassis.db import feature_gates
 from chassis.domain.responses.cases import CaseView
-from chassis.domain.withholding import OF_APPROVAL, OF_REFUSAL, is_reply
+from chassis.domain.withholding import OF_REFUSAL, is_reply
 from onehall.contracts.collection import ANSWER
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from services.cases.casework import earlier_payments
@@ -40,7 +40,7 @@ from services.cases.documents.results.client import Client, identify_client
 from services.cases.documents.results.collection import add_collection, end_with
 from services.cases.documents.results.composition import Entries, compose, load_basis
 from services.cases.documents.results.domain import REVOKED
-from services.cases.documents.results.drafts.answer import require_answer
+from services.cases.documents.results.drafts.answer import require_answer, settle_withholding
 from services.cases.documents.results.drafts.completion import complete
 from services.cases.documents.results.edits import Edits, read_edits
 from services.cases.documents.results.holder_check import fit_to_holder
@@ -139,19 +139,20 @@ class Approve(Handler):
         succession.lock(tx, approval.plan, case)
         self._draft = complete(tx, load_basis(tx, found, approval), sent, self.client, self.note)
         require_confirmed_excess(tx, self._draft, self.client)
-        is_information_reply = is_reply(require_withholding(tx, case, sent.withholding, OF_APPROVAL))
-        if is_information_reply or self._draft.basis.is_answer:
+        withholding = settle_withholding(tx, self._draft, sent.withholding)
+        self._is_answer = is_reply(withholding) or self._draft.basis.is_answer
+        if self._is_answer:
             require_answer(tx, self._draft)
         require_nothing_erased(tx, self._draft)
         earlier_payments.index_approval(tx, self._draft)
         change, self._grounds = require_confirmed(tx, change, self._draft, sent, self.client)
-        if is_information_reply:
-            return add_remedy(tx, end_with(change, ANSWER), sent.withholding)
+        if is_reply(withholding):
+            return add_remedy(tx, end_with(change, ANSWER), withholding)
         return add_collection(self.item, self._draft, change)
 
     def select_history_note(self) -> str | None:
         """The note of an answer is printed in it, and has the same few readers."""
-        if self._draft.basis.is_answer:
+        if self._is_answer:
             return None
         return self.note
 

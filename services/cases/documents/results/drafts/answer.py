@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from chassis.domain.responses.result_drafts import ANSWER_ABOUT_OTHER, ANSWER_AT_COUNTER
+from chassis.domain.withholding import OF_APPROVAL, is_reply
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import InvalidInput
 from services.cases.core.for_whom.domain import Relation
-from services.cases.core.information_requests import may_be_information_request
+from services.cases.core.information_requests import may_be_information_request, require_withholding
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store as filers
 from services.cases.documents.applicant_identity.beneficiary import has_beneficiary, has_other_id_number
@@ -14,6 +15,7 @@ from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.results.composition import Draft
 from services.cases.documents.results.edits import make_fault
+from services.cases.documents.results.particulars import Particulars
 
 
 def require_answer(tx: Transaction, draft: Draft) -> None:
@@ -25,6 +27,27 @@ def require_answer(tx: Transaction, draft: Draft) -> None:
         return
     if not result_file.pending_in(attachments.list_of_case(tx.session, tx.ciphers.files, basis.case.number)):
         raise InvalidInput([make_fault("granted_line", "answerOrFile")])
+
+
+def settle_withholding(tx: Transaction, draft: Draft, sent: str | None) -> str | None:
+    """Return what an approval withholds. A reply grants no money: an amount would reach the table of payments."""
+    if sent is None:
+        return _repeat_withholding(draft)
+    withholding = require_withholding(tx, draft.basis.case, sent, OF_APPROVAL)
+    if is_reply(withholding) and draft.content.particulars and draft.content.particulars.payment:
+        raise InvalidInput([make_fault("payment/amount", "notEditable")])
+    return withholding
+
+
+def _repeat_withholding(draft: Draft) -> str | None:
+    """A client that does not know the question repeats the reply of a reopened case. It keeps remedy and readers."""
+    if draft.basis.last_approval is None:
+        return None
+    _, last = draft.basis.last_approval
+    line = (draft.content.particulars or Particulars()).granted_line
+    if line and last.particulars and last.particulars.granted_line == line:
+        return last.withholding
+    return None
 
 
 def is_about_other(tx: Transaction, draft: Draft) -> bool:

@@ -47,7 +47,7 @@ def list_asked(tx: Transaction, draft: Draft) -> AskedEntries:
     return AskedEntries(
         concerned=_ask_concerned(tx, draft.basis),
         granted_line=_ask_line(draft),
-        payment=_ask_payment(draft),
+        payment=_ask_payment(tx, draft),
         valid_until=_ask_last_day(draft),
     )
 
@@ -63,12 +63,14 @@ def _ask_line(draft: Draft) -> Asking:
     return "open" if is_bare or basis.describes_change else "folded"
 
 
-def _ask_payment(draft: Draft) -> Asking:
+def _ask_payment(tx: Transaction, draft: Draft) -> Asking:
     if draft.basis.may_pay:
         return "no" if select_amounts(draft.basis.plan.granted) else "required"
     # a reopened case repeats its amount, whatever an editor has said since
     if draft.entries.edits and draft.entries.edits.payment:
         return "folded"
+    if is_on_pages(tx.actor) and may_be_information_request(tx, draft.basis.case):
+        return "no"
     return "folded" if draft.basis.compares_payments and draft.result.form == domain.DECISION else "no"
 
 

@@ -80,6 +80,36 @@ def test_a_reply_about_a_named_person_is_handed_out_at_a_counter(office):
         office.call("get_result", number, actor=office.citizen)
 
 
+def test_the_note_of_a_reply_about_a_named_person_is_in_the_reply_alone(office):
+    number = office.apply("imported")
+    result = {"digest": office.draft(number)["digest"], "granted_line": "见附页", "concerned": {"name": "李四"}}
+    office.act(number, "accept_and_approve", note="李四欠缴罚款", result=result, withholding="none")
+    assert "李四欠缴罚款" in str(office.call("get_result", number, actor=office.officer))
+    assert "李四欠缴罚款" not in str(office.call("get_case_file", number, actor=office.citizen))
+
+
+def test_a_reply_that_a_released_client_repeats_after_a_reopening_stays_a_reply(office):
+    number = office.apply("imported")
+    typed = REPLY | {"withholding.approved": "internal", "result.concerned.name": "李四"}
+    assert office.press(number, typed).status_code == 303
+    office.act(number, "reopen")
+    office.act(number, "approve", replace(office.officer, client="city-app"))
+    with pytest.raises(NotPermitted):
+        office.call("get_result", number, actor=office.citizen)
+    assert office.call("get_result", number, actor=office.officer)["remedy"]["review_first"]
+
+
+def test_a_reply_grants_no_money(office):
+    number = office.apply("imported")
+    assert "result.payment.amount" not in office.open(number).text
+    client = replace(office.officer, client="city-app")
+    fee = {"amount": "100.00", "period": "once"}
+    result = {"digest": office.draft(number, client)["digest"], "granted_line": "见附页", "payment": fee}
+    with pytest.raises(InvalidInput, match="/result/payment"):
+        office.act(number, "accept_and_approve", client, result=result, withholding="none")
+    office.act(number, "accept_and_approve", client, result=result)
+
+
 def test_the_officer_overrules_the_guess(office):
     refused, approved = office.apply("imported"), office.apply("imported")
     assert refuse(office, refused, {"withholding.refused": "not-applicable"}).status_code == 303
