@@ -117,9 +117,8 @@ def act_on_case(
         raise type(error)(*error.args, list_offered_actions(tx, case, procedure, named)) from error
     if rule.brings_form:
         change = _apply_answer(tx, item, case, change, form, handler.list_missing_errors(form))
-        if parsed.for_whom is not None and (parts := for_whom_answer.correct(tx, item, case, parsed.for_whom)):
-            changed = {answer_changes.FOR_WHOM_CHANGED: True, answer_changes.FOR_WHOM_PARTS: parts}
-            change = replace(change, details={**change.details, **changed})
+        if parsed.for_whom is not None:
+            change = _correct_for_whom(tx, item, case, change, parsed.for_whom)
         if parsed.confirmations and form is None and versions in (None, ANY_VERSION):
             raise VersionNeeded(action)
         correction_effects.set_aside_unwanted(tx, case, item.description)
@@ -213,6 +212,16 @@ def _apply_answer(
     if errors := [error for error in missing_errors if error["pointer"] not in to_follow]:
         raise InvalidInput(errors)
     return replace(change, details={**change.details, **details})
+
+
+def _correct_for_whom(tx: Transaction, item: ServiceItem, case: Case, change: Change, sent: object) -> Change:
+    parts = for_whom_answer.correct(tx, item, case, sent)
+    if not parts:
+        return change
+    details = {**change.details, answer_changes.FOR_WHOM_CHANGED: True, answer_changes.FOR_WHOM_PARTS: parts}
+    if ended := invalidation_on_form_change.follow_person(tx, item, case):
+        details["unused_consents"] = details.get("unused_consents", {}) | ended
+    return replace(change, details=details)
 
 
 def _confirm_again(tx: Transaction, change: Change, ticked: Sequence[str]) -> None:

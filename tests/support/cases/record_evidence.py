@@ -59,11 +59,13 @@ class Withdrawals(Department):
         guides = [
             guide("plain", _NAME, "解除劳动合同证明") | _PERSONS | {"relations": ["self"]},
             guide("linked", "正常退休提取住房公积金", "退休审批表", "住房公积金缴存证明") | _PERSONS,
+            guide("for-others", _NAME, "解除劳动合同证明") | _PERSONS,
         ]
         super().__init__(database, guides)
         assert self.post("", {"row": self.row("sure", "住房公积金缴存证明")}).status_code == 303
         self.confirm("plain")
         self.confirm("linked")
+        self.confirm("for-others")
         self.typed = self.example(last_employer=None)
 
     def connect(self, url, for_applications=True):

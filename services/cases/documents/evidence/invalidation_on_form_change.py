@@ -11,6 +11,7 @@ from onehall.contracts.errors import ActionNotAllowed
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
+from services.cases.core.holdings.subject import load_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import domain, store
 from services.cases.documents.evidence.domain import Content, Evidence, Source
@@ -83,6 +84,19 @@ def follow_form(tx: Transaction, item: ServiceItem, case: Case, form: Mapping[st
                 ended[evidence.document] = ANSWERS_CHANGED
         elif evidence.status == domain.USED:
             save_check(tx, item.description, form, evidence, content, None)
+    return ended
+
+
+def follow_person(tx: Transaction, item: ServiceItem, case: Case) -> dict[str, str]:
+    """End the applicant's records if the corrected case is for somebody else. Return what `follow_form` returns."""
+    records = list_record_documents(item.description)
+    if not records or not load_subject(tx, case.number).is_for_other:
+        return {}
+    ended = {}
+    for evidence in store.list_states(tx.session, case.number):
+        if evidence.document in records and evidence.status in domain.FETCHED:
+            end(tx, case, evidence)
+            ended[evidence.document] = ANSWERS_CHANGED
     return ended
 
 

@@ -91,6 +91,8 @@ def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draf
     if draft.begun_from and (previous not in (None, chosen) or _has_changed_person(tx, item, before, draft)):
         copied_files.remove_from_draft(tx, draft.id)
     draft = _clear(tx, before, draft, person_change.list_outdated(tx.actor, item, previous, chosen))
+    if chosen != fields.SELF:
+        draft = _clear_records(tx, item, draft)
     if is_about_other(tx, item, draft):
         return _set_aside(tx, item, draft)
     if previous in fields.OTHERS_IN_FORM:
@@ -148,6 +150,13 @@ def _clear(tx: Transaction, before: Draft, draft: Draft, outdated: list[str]) ->
         if old and new and new.value == old.value and new.source not in _OWN_SOURCES:
             emptied.append(name)
     return _change(tx, draft, dict.fromkeys(emptied), {})
+
+
+def _clear_records(tx: Transaction, item: ServiceItem, draft: Draft) -> Draft:
+    """The first page offers the applicant's record before they have said for whom they apply."""
+    fillable = person_change.list_filled_by_records(tx.catalogue, item)
+    filled = [name for name in fillable if draft.sources.get(name) == facts.REGISTER]
+    return _change(tx, draft, dict.fromkeys(filled), {}) if filled else draft
 
 
 def is_about_other(tx: Transaction, item: ServiceItem, draft: Draft) -> bool:

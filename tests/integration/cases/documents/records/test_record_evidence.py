@@ -297,6 +297,27 @@ def test_an_application_for_a_relative_has_no_record(retiree):
     assert retiree.read_offer(draft) is None
 
 
+def test_what_a_record_has_filled_in_is_emptied_for_a_relative(person):
+    draft = str(uuid.uuid4())
+    person = person.given(item="for-others")
+    person.call("begin_draft", draft, person.item, None, person.answers | {"forWhom": "self"})
+    person.consent(draft)
+    person.run_worker()
+    person.call("choose_documents", draft, {})
+    assert person.call("get_draft", draft)["draft"]["form"]["last_employer"] == EMPLOYER
+    person.call("save_draft", draft, None, {"forWhom": "adult"}, None)
+    assert "last_employer" not in person.call("get_draft", draft)["draft"]["form"]
+
+
+def test_a_case_that_is_corrected_to_be_for_a_relative_loses_the_record(retiree):
+    number = retiree.submit(retiree.fetch())
+    retiree.act(number, "request_correction", missing=[{"text": "是为谁申请的？"}])
+    for_whom = {"relation": "adult", "person": {"name": "陈老汉", "id_number": new_id_number()}}
+    retiree.act(number, "correct", retiree.citizen, for_whom=for_whom)
+    assert retiree.call("list_documents", {"number": number})["fetched"] == []
+    assert "balance" not in retiree.call("get_result_draft", number, actor=SUPERVISOR)
+
+
 def test_a_form_about_somebody_else_gets_no_record(person):
     with pytest.raises(InvalidInput, match=r"evidence\.own"):
         person.fetch(id_number=new_id_number())
