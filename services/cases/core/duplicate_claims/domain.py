@@ -17,7 +17,7 @@ from services.cases.rules.counted_answers import normalize_counted
 _TEXT_VERSION: Final = 3
 """The version of `Counted.text`. Raise it whenever this module or `rules.counted_answers` makes another text of the
 same answers: older cases are then read again."""
-_SEPARATOR: Final = re.compile("[,，、;；/和及\n]")
+_SEPARATOR: Final = re.compile("[,，、;；和及\n]")
 _MIN_NUMBER_LENGTH: Final = 6
 
 
@@ -117,13 +117,13 @@ def _by_listed_number(
 
 
 def _split_numbers(text: str) -> list[str]:
-    """A blank separates long numbers, but groups the digits of one."""
+    """A blank or a slash separates long numbers. A short piece, such as a year, counts only with the rest."""
     numbers: list[str] = []
     for part in _SEPARATOR.split(text):
-        words = part.split()
-        if all(len(word) >= _MIN_NUMBER_LENGTH for word in words):
-            numbers += words
-        else:
+        words = part.replace("/", " ").split()
+        long_words = [word for word in words if len(word) >= _MIN_NUMBER_LENGTH]
+        numbers += long_words
+        if long_words != words:
             numbers.append(part)
     return [number for number in numbers if any(map(str.isdigit, number))]
 

@@ -180,6 +180,14 @@ def test_the_medical_form_compares_invoices_from_its_table_and_from_a_released_c
             claim(city, "medical", client)
 
 
+def test_a_year_in_a_text_of_invoice_numbers_is_no_invoice(city):
+    city.confirm("medical")
+    first, _ = claim(city, "medical", "city-app", invoice_numbers="2026/610001，62000001 2026/03/05")
+    assert claim(city, "medical", "city-app", invoice_numbers="2026/610002，62000002 2026/03/05")[1] == []
+    for number in ("2026/610001", "62000001"):
+        assert claim(city, "medical", invoices=table(number))[1] == [f"repeat:{first}"]
+
+
 def test_the_newer_medical_form_knows_the_invoices_of_older_cases(city):
     store_form_of_0_9(city, "medical", "medical-costs")
     first, _ = claim(city, "medical", invoice_numbers="80000001、80000002")
