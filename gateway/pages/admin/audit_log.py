@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.access_log import client_name, describe_change
+from gateway.pages.admin.authors import name_author
 from gateway.rpc.calls import InternalError
 from gateway.rpc.methods import identity, rating
 from gateway.web.input_limits import MAX_ANSWER
@@ -67,6 +68,7 @@ async def show_counter_accounts(page: ThisPage, cursor: Cursor = None) -> Respon
 def _describe_changes(page: Page, changes: dict[str, Any]) -> None:
     for change in changes["items"]:
         change["said"] = describe_change(page.translate, change["detail"])
+        change["by"] = name_author(page.translate, change["by"])
 
 
 @router.get("/reports")

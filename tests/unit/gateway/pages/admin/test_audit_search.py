@@ -43,7 +43,9 @@ def test_new_staff_are_listed_even_if_their_account_is_closed():
     new = {"at": AT, "name": "<b>王五", "username": "wang", "roles": ["officer"], "added_by": "root", "has_left": False}
     new["reason"] = "role"
     staff = {"items": [new, new | {"name": "", "has_left": True, "reason": "password"}], "next": None, "days": 90}
+    staff["items"].append(new | {"added_by": "os:li"})
     _, gateway = at("supervisor", list_new_staff=staff)
     page = gateway.get("/department/new-staff", headers=PAGE | ENGLISH).text
     for expected in ("&lt;b&gt;王五", "added by root", "reset begun by root", "Closed account", "No longer has access"):
         assert expected in page
+    assert "added by an operator (server login li)" in page
