@@ -48,4 +48,4 @@ def test_new_staff_are_listed_even_if_their_account_is_closed():
     page = gateway.get("/department/new-staff", headers=PAGE | ENGLISH).text
     for expected in ("&lt;b&gt;王五", "added by root", "reset begun by root", "Closed account", "No longer has access"):
         assert expected in page
-    assert "added by an operator (server login li)" in page
+    assert "added by an operator (server account li)" in page
