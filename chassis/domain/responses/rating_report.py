@@ -43,7 +43,7 @@ class BadPlace(TypedDict):
 
 
 class BadPlaceRatings(TypedDict):
-    """A month's bad ratings of one department's clinics and care homes. They are in no other figure of the report."""
+    """A past month's bad ratings of a department's clinics and care homes. No other figure of the report has them."""
 
     department: str
     bad: int

@@ -1,14 +1,16 @@
 """Ratings of clinics and care homes: what their department sees, and that the public learns nothing about a few."""
 
 import uuid
+from collections import Counter
 from datetime import UTC, date, datetime, timedelta
 from itertools import count, pairwise
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
+from chassis.domain.small_count_suppression import Suppression
 from chassis.runtime.service import ANONYMOUS
 from cli.demo import sample_venues
 from onehall.contracts.actors import Actor
@@ -25,6 +27,7 @@ from services.rating.statistics.report import get_rating_report
 from services.rating.statistics.snapshots import make_snapshot
 from services.rating.statistics.validation import before
 from services.rating.statistics.venue_batches import MonthCount, close_batches, cut_batches, list_published_places
+from services.rating.statistics.venue_report import BadCount, sum_shown
 from tests.support.checks.query_cost import require_same_cost
 from tests.support.rating.encounters import MORNING
 from tests.support.rating.nightly_jobs import COUNTED, NIGHT, pass_night
@@ -71,6 +74,10 @@ class Department:
     def published(self, **settings):
         found = self.call(list_published_places, self.district, "care-home", actor=ANONYMOUS, **settings)
         return {each["name"]["en"]: each["batch"] for each in found["items"]}
+
+    def list_bad_places(self, month="2026-01", at=MORNING):
+        leader = Actor("lea", "web", roles=("leader",), leader_region=self.district)
+        return self.call(get_rating_report, month, self.district, actor=leader, at=at)["bad_places"]
 
     def count_general(self):
         total = f"SELECT coalesce(sum(score_1 + score_5 + opened + answered), 0) FROM {COUNTED} WHERE department = :own"  # noqa: S608
@@ -207,6 +214,7 @@ def test_batches_are_large_and_never_overlap_whenever_the_job_runs(counts, night
 def test_only_its_leaders_see_the_bad_ratings_of_an_unpublished_home(department):
     department.release(department.add("Cold", is_published=False), JANUARY, 3, 11)
     department.release(department.add("Small"), JANUARY, 0, 4)
+    department.release(department.add("Smaller"), JANUARY, 0, 2)
 
     def load(actor, month="2026-01"):
         return department.call(get_rating_report, month, department.district, actor=actor).get("bad_places")
@@ -217,6 +225,96 @@ def test_only_its_leaders_see_the_bad_ratings_of_an_unpublished_home(department)
     assert load(leader, "2026-02") == []
     neighbour = Actor("lea", "web", roles=("leader",), leader_region="511600")
     assert [load(actor) for actor in (ANONYMOUS, department.officer, neighbour)] == [None] * 3
+
+
+@pytest.mark.attack("individual ratings are computed from public statistics")
+def test_leaders_cannot_subtract_a_named_home_from_the_total(department):
+    department.release(department.add("Cold"), JANUARY, 0, 7)
+    alone = department.list_bad_places()
+    department.release(department.add("Small"), JANUARY, 0, 1)
+    assert department.list_bad_places() == alone != []
+
+
+OFFICES = st.tuples(st.sampled_from(["health", "civil-affairs"]), st.sampled_from(["511602", "511603"]))
+
+
+@pytest.mark.attack("individual ratings are computed from public statistics")
+@given(st.lists(st.tuples(OFFICES, st.integers(1, 12)), max_size=8), OFFICES)
+def test_what_is_left_of_a_leaders_total_is_nothing_or_at_least_five_ratings(homes, subtracted):
+    """A leader can subtract the named homes, another district, or a department as it was before a merger."""
+    hiding = Suppression(5)
+    counts = [BadCount({}, *office, bad) for office, bad in homes]
+    total = sum_shown(counts, hiding)
+    for is_known in (
+        lambda home: home.bad >= 5,
+        lambda home: home.region == subtracted[1],
+        lambda home: home.department == subtracted[0],
+        lambda home: home.bad >= 5 or home.region == subtracted[1],
+    ):
+        known = sum_shown(filter(is_known, counts), hiding)
+        rest = sum(home.bad for home in counts if not is_known(home))
+        assert total == known or rest >= 5
+
+
+@pytest.mark.attack("individual ratings are computed from public statistics")
+def test_leaders_cannot_watch_for_the_night_of_a_bad_rating(department):
+    department.release(department.add(), MARCH, 0, 5)
+    assert department.list_bad_places("2026-03") == []
+    assert department.list_bad_places("2026-03", at=datetime(2026, 4, 1, tzinfo=UTC)) != []
+
+
+def test_visitors_ratings_become_a_batch_when_their_month_is_complete(rating_database, department):
+    venue = department.add()
+    for browser, score in enumerate([4] * 25 + [2] * 5):
+        department.call(venues.rate_visit, venue, {"score": score}, Origin(f"{browser}-{venue}"), actor=ANONYMOUS)
+    for night in (MORNING + NIGHT, datetime(2026, 4, 2, 19, tzinfo=UTC)):
+        pass_night(rating_database, night)
+        assert department.published() == {"Home": None}
+    pass_night(rating_database, datetime(2026, 4, 3, 19, tzinfo=UTC))
+    batch = {"first_month": "2026-03", "last_month": "2026-03", "rated": 30, "good_rate": 0.83, "bounds": {}}
+    assert department.published() == {"Home": batch}
+    assert department.count_general() == 0
+
+
+CHANGES = st.sampled_from(["care-home", "clinic", "no kind", "hide", "import again", "next month"])
+
+
+@pytest.mark.attack("individual ratings are computed from public statistics")
+@settings(max_examples=8)
+@given(st.lists(st.tuples(st.sampled_from([1, 14, 30]), st.integers(0, 1), CHANGES), min_size=3, max_size=6))
+@example([(1, 1, "no kind"), (14, 1, "care-home"), (30, 0, "next month"), (1, 1, "import again"), (30, 0, "hide")])
+def test_no_total_has_a_rating_of_a_batch_whatever_happens_to_the_place(rating_database, history):
+    department = Department(rating_database)
+    venue, kind, month = department.add(), "care-home", JANUARY
+    general = 0
+    apart = Counter()
+    for good, bad, change in history:
+        department.release(venue, month, good, bad)
+        if kind:
+            apart[venue, month] += good + bad
+        else:
+            # a bad rating also opens a rectification
+            general += good + 2 * bad
+        if change == "next month":
+            month = before(month, -1)
+        elif change == "import again":
+            department.call(venues.remove_place, venue)
+            venue = department.add(kind=kind, is_published=bool(kind))
+        elif change == "hide":
+            department.call(venues.change_place, venue, kind, False)
+        else:
+            kind = None if change == "no kind" else change
+            department.call(venues.change_place, venue, kind, bool(kind))
+        department.call(close_batches, month)
+        assert department.count_general() == general
+    department.call(close_batches, before(month, -1))
+    with rating_database.transaction() as session:
+        own = {"ids": [place for place, _ in apart]}
+        batches = session.execute(text("SELECT * FROM place_batches WHERE venue = ANY (:ids)"), own).all()
+    for batch in batches:
+        within = [key for key in apart if key[0] == batch.venue and batch.first_month <= key[1] <= batch.last_month]
+        assert batch.good + batch.bad == sum(apart.pop(key) for key in within) >= 30
+    assert sum(ratings for (place, _), ratings in apart.items() if place == venue) < 30
 
 
 def test_lists_cost_the_same_for_many_places(rating_database, department):
