@@ -217,7 +217,7 @@ def _notify(database: Database, escalation: Escalation, subject: str, people: li
     with database.transaction() as session:
         if not store.remove(session, escalation.event_id):
             return
-        about = (escalation.at, escalation.number or None, escalation.item or None, escalation.department)
+        about = (escalation.at, escalation.number or None, _choose_item(escalation, subject), escalation.department)
         if subject == escalation.told:
             chat = messages.Notice(escalation.event_id, subject, escalation.department, *about)
             messages.add_department_notification(session, chat)
@@ -226,6 +226,14 @@ def _notify(database: Database, escalation: Escalation, subject: str, people: li
         for person in people:
             notice = messages.Notice(escalation.event_id, subject, person, *about)
             _notify_one(session, notice, channels, escalation.region, mornings)
+
+
+def _choose_item(escalation: Escalation, subject: str) -> str | None:
+    """Operators may not read ratings, and a place's name would tell them that one of its few residents has just
+    complained."""
+    if escalation.item.startswith(PLACE_PREFIX) and kind_of(subject).audience is Audience.OPERATORS:
+        return None
+    return escalation.item or None
 
 
 def _notify_one(

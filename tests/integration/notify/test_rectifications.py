@@ -94,6 +94,23 @@ def test_overdue_rectification_names_its_place(notify_database, rater):
     assert message["item"] is None
 
 
+@pytest.mark.parametrize("role", ["operator", "supervisor"])
+def test_operators_are_not_told_which_place_has_a_bad_rating(notify_database, rater, role):
+    with notify_database.transaction() as session:
+        session.execute(text("DELETE FROM escalations"))
+    overdue = RectificationEscalated("n", "r", "-", "parks", "511602", "-", 1, role, "parks", "p-1")
+    handle(notify_database, overdue, escalations.save_of_rating)
+
+    def only_operators(wanted, *_):
+        return [rater] if wanted == "operator" else []
+
+    escalations.notify_due(notify_database, only_operators, Mornings(WEEKDAYS_EVERYWHERE, "Asia/Shanghai"))
+    with notify_database.transaction() as session:
+        page = queries.list_inbox(session, rater, None, 20)
+    (message,) = queries.present_inbox(page, lambda _: {"en": "East Care Home"}, HALL)["items"]
+    assert "East Care Home" not in message["subject"]["en"] + message["body"]["en"]
+
+
 @pytest.mark.parametrize(
     ("role", "item", "event"),
     [
