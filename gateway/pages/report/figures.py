@@ -91,6 +91,7 @@ class MonthFigures:
     ratings: RatingFigures | None
     smallest_count: int
     pending_label: str | None
+    is_total: bool = False
 
     @property
     def decided_late(self) -> int:
@@ -100,10 +101,18 @@ class MonthFigures:
     def has_cases(self) -> bool:
         return bool(self.cases["filed"] or self.cases["decided"])
 
+    @property
+    def _lacks_documents(self) -> bool:
+        """Nobody has counted the documents of decisions that are older than the statistics of documents. A single
+        department may really need none."""
+        return self.is_total and self.cases["decided"] > 0 and not self.cases["documents_needed"]
+
     def format(self, figure: Figure) -> str:
         return self.read(figure).format(figure)
 
     def read(self, figure: Figure) -> Value:
+        if figure is SPARED and self._lacks_documents:
+            return Value()
         if figure.name in self.cases:
             return Value(cast("float | None", self.cases.get(figure.name)))
         if self.ratings is None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Final
 from zoneinfo import ZoneInfo
@@ -77,7 +77,8 @@ class Report:
 
     @property
     def total(self) -> Row:
-        return self._join(self.translate("figures.total"), self.cases["total"], lambda month: month["total"])
+        row = self._join(self.translate("figures.total"), self.cases["total"], lambda month: month["total"])
+        return replace(row, current=replace(row.current, is_total=True), previous=replace(row.previous, is_total=True))
 
     @property
     def history(self) -> dict[str, MonthFigures]:
@@ -85,7 +86,9 @@ class Report:
         months = {}
         for month, counts in sorted(self.cases["history"].items()):
             ratings = self.ratings["history"][month] if self.ratings else None
-            months[month] = MonthFigures(counts, ratings, self._smallest_count, self._label_pending(month))
+            months[month] = MonthFigures(
+                counts, ratings, self._smallest_count, self._label_pending(month), is_total=True
+            )
         return months
 
     @property

@@ -11,7 +11,7 @@ from itertools import pairwise
 from math import ceil, floor
 from typing import Final
 
-from gateway.pages.report.figures import SPARED, Figure, MonthFigures, Value
+from gateway.pages.report.figures import Figure, Value
 from gateway.pages.report.queries import Report
 
 _ROUND_TOPS: Final = (1, 2, 3, 4, 5, 6, 8, 10)
@@ -56,21 +56,16 @@ class Trend:
 
 
 def read_history(report: Report, figure: Figure) -> dict[str, Value]:
-    """Return the value of each month. A count of nothing is no zero if nothing was counted: before the first case,
-    and for the documents of decisions that are older than the statistics of documents."""
+    """Return the value of each month. Before the first case, a count of nothing is no zero."""
     values = {}
     has_begun = False
     for month, figures in report.history.items():
         has_begun = has_begun or figures.has_cases
         value = figures.read(figure)
-        if figure.unit == "count" and (not has_begun or _lacks_documents(figures, figure)):
+        if figure.unit == "count" and not has_begun:
             value = Value()
         values[month] = value
     return values
-
-
-def _lacks_documents(figures: MonthFigures, figure: Figure) -> bool:
-    return figure is SPARED and figures.cases["decided"] > 0 and not figures.cases["documents_needed"]
 
 
 def draw_trend(report: Report, figure: Figure) -> Trend:

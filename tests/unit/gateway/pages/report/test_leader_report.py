@@ -199,6 +199,13 @@ def test_documents_that_nobody_has_counted_are_a_gap():
     assert [x for x, _ in list_points(page, "免提交材料")] == [90.9, 100]
 
 
+def test_documents_that_nobody_has_counted_are_no_zero_to_rise_from():
+    uncounted = month_of_cases() | {"documents_needed": 0, "documents_spared": 0}
+    tile = read_tile(open_page(BUSY | {"total": comparison(previous=uncounted)}), "免提交材料")
+    assert "上月 –" in tile
+    assert "↑" not in tile
+
+
 def test_a_bounded_or_hidden_month_is_a_gap_that_no_line_crosses():
     page = open_page(rated=PATCHY)
     tile = read_tile(page, "好评率")
