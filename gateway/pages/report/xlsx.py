@@ -36,8 +36,9 @@ async def to_xlsx(report: Report, zone: ZoneInfo) -> bytes:
         Sheet(headings, concerns, translate("report.attention")),
         _make_sheet(report, "department", report.list_departments()),
         _make_sheet(report, "region", report.list_regions()),
-        _make_history_sheet(report),
         Sheet([content.title, translate("figures.definitions")], notes, translate("figures.definitions")),
+        # last, because programs that read the workbook may count on the positions of the others
+        _make_history_sheet(report),
     )
 
 
