@@ -69,13 +69,10 @@ class Subscriber:
     ) -> None:
         if skip_own and credentials is None:
             raise ValueError("skip_own needs credentials: they say who this program is")
-        self._own = credentials.client_id if skip_own and credentials else None
+        self._skipped_client = credentials.client_id if skip_own and credentials else None
         self._feed = Feed(amqp_uri, queue, prefetch, credentials)
-        # a subscriber may also read a dead-letter queue. If it rejects an event there, the event is lost, because a
-        # dead-letter queue has no dead-letter queue of its own
         self._queue = queue
-        own = f"--subscription {queue.rpartition('.')[2]}"
-        self._advice = "it is lost" if queue.endswith(DEAD) else f"see `onehall-dead list {own}`"
+        self._advice = _advise_on_rejected(queue)
         self._dedupe = MemoryDedupe() if dedupe is None else dedupe
         self._max_attempts = tries
         self._retry_seconds = retry_seconds
@@ -122,7 +119,7 @@ class Subscriber:
             _LOG.error("an event cannot be read (%s) and was given up; %s", error, self._advice)
             self._feed.reject(delivery)
             return
-        if self._own is not None and envelope.program == self._own and delivery.replay is None:
+        if self._is_own(envelope) and delivery.replay is None:
             self._feed.acknowledge(delivery)
             return
         key = envelope.id if delivery.replay is None else f"{delivery.replay}/{envelope.id}"
@@ -136,34 +133,30 @@ class Subscriber:
         self.replay = delivery.replay
         self._handle(delivery, envelope, key, handler)
 
+    def _is_own(self, envelope: Envelope) -> bool:
+        return self._skipped_client is not None and envelope.program == self._skipped_client
+
     def _handle(self, delivery: Delivery, envelope: Envelope, key: str, handler: Handler) -> None:
         """Call the handler until it succeeds, or the event is given up."""
-        failures = waits = 0
-        while True:
-            try:
-                call_to_completion("the handler", handler, envelope)
-            except NotSynchronous:
-                raise
-            except Exception as error:
-                if is_outage(error):
-                    waits += 1
-                    self._log_outage(error, envelope)
-                    pause = self._backoff_after(waits)
-                else:
-                    failures += 1
-                    self._last_logged = ""
-                    _LOG.exception("%s %s: attempt %d failed", envelope.type, envelope.id, failures)
-                    if failures == self._max_attempts:
-                        self._give_up(delivery, envelope)
-                        return
-                    pause = self._backoff_after(failures)
+        failures = 0
+        outages = 0
+        while (error := _call_handler(handler, envelope)) is not None:
+            if is_outage(error):
+                outages += 1
+                self._log_outage(error, envelope)
+                pause = self._backoff_after(outages)
             else:
-                self._finish(delivery, envelope, key)
-                return
+                failures += 1
+                self._log_failure(error, envelope, failures)
+                if failures == self._max_attempts:
+                    self._give_up(delivery, envelope)
+                    return
+                pause = self._backoff_after(failures)
             # return without acknowledging the event if the subscriber was stopped or the connection was lost. The
             # broker then delivers the event again
             if self._stopping.wait(pause) or not delivery.is_current:
                 return
+        self._finish(delivery, envelope, key)
 
     def _finish(self, delivery: Delivery, envelope: Envelope, key: str) -> None:
         """Record that the event was handled, and acknowledge it even if the subscriber is stopped before that works."""
@@ -206,11 +199,35 @@ class Subscriber:
         """Return how long to wait after this number of failed attempts."""
         return self._retry_seconds[min(attempts, len(self._retry_seconds)) - 1]
 
+    def _log_failure(self, error: Exception, envelope: Envelope, attempt: int) -> None:
+        self._last_logged = ""
+        _LOG.error("%s %s: attempt %d failed", envelope.type, envelope.id, attempt, exc_info=error)
+
     def _log_outage(self, outage: Exception, envelope: Envelope) -> None:
         """Log why an event has to wait. The same reason is not logged twice in a row."""
         if (reason := reason_of(outage)) != self._last_logged:
             self._last_logged = reason
             _LOG.warning("%s; the event waits until this is over: %s %s", reason, envelope.type, envelope.id)
+
+
+def _call_handler(handler: Handler, envelope: Envelope) -> Exception | None:
+    """Return the error that the handler raises, if a retry may help. Return None if the handler succeeds."""
+    try:
+        call_to_completion("the handler", handler, envelope)
+    except NotSynchronous:
+        raise
+    except Exception as error:
+        return error
+    return None
+
+
+def _advise_on_rejected(queue: str) -> str:
+    """Return what the log says about an event of this queue that was given up."""
+    if queue.endswith(DEAD):
+        # a dead-letter queue has no dead-letter queue of its own
+        return "it is lost"
+    subscription = queue.rpartition(".")[2]
+    return f"see `onehall-dead list --subscription {subscription}`"
 
 
 @contextmanager

@@ -22,13 +22,12 @@ def sign_in(call: Call, username: str, password: str, browser: Browser) -> dict[
     password is wrong."""
     if browser.channel not in CHANNELS:
         raise InvalidInput([Fault(pointer="/channel", rule="enum", value=browser.channel)])
-    with call.transaction() as tx:
-        known = store.get_password_hash(tx.session, normalize_username(username) or "")
-    subject, password_hash = known or ("", None)
-    if not call.offload(password_hashing.verify_password, password_hash, password) or password_hash is None:
-        raise SignInRefused
-    is_outdated = password_hashing.needs_rehash(password_hash)
-    stronger_hash = call.offload(password_hashing.hash_password, password) if is_outdated else None
+    subject, password_hash = _require_password(call, username, password)
+
+    stronger_hash = None
+    if password_hashing.needs_rehash(password_hash):
+        stronger_hash = call.offload(password_hashing.hash_password, password)
+
     with call.transaction() as tx:
         begun = two_factor.begin(tx, subject, browser)
         # check the hash again. If the password was changed in the meantime, all sessions have ended, and the old
@@ -38,3 +37,17 @@ def sign_in(call: Call, username: str, password: str, browser: Browser) -> dict[
         if stronger_hash is not None:
             store.replace_password_hash(tx.session, subject, password_hash, stronger_hash)
         return begun
+
+
+def _require_password(call: Call, username: str, password: str) -> tuple[str, str]:
+    """Return the account's subject and its password hash, or raise `SignInRefused`."""
+    with call.transaction() as tx:
+        known = store.get_password_hash(tx.session, normalize_username(username) or "")
+    if known is None:
+        # Check the password against a dummy hash, so that the response time does not reveal which user names exist.
+        call.offload(password_hashing.verify_password, None, password)
+        raise SignInRefused
+    subject, password_hash = known
+    if not call.offload(password_hashing.verify_password, password_hash, password):
+        raise SignInRefused
+    return subject, password_hash
