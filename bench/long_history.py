@@ -66,9 +66,8 @@ class Company:
         account |= {"agent": member, "company": company}
         form = {"company_name": "青山公司", "credit_code": self.code, "place": f"北街{uuid.uuid4().time_low}号"}
         form |= {"full_name": "陈大山", "id_number": ID_NUMBER}
-        self.number = self.replica.call("submit_application", self.item, form, account=account, actor=self.actor)[
-            "number"
-        ]
+        case = self.replica.call("submit_application", self.item, form, account=account, actor=self.actor)
+        self.number = case["number"]
 
     def open_case(self) -> None:
         self.pages.get(f"/cases/{self.number}", headers=HEADERS).raise_for_status()

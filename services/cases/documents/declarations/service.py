@@ -1,4 +1,4 @@
-"""The entrypoints of declarations. Declarations that are part of a filing come through `submit_case`."""
+"""The entrypoints of declarations. Declarations that are part of a filing come with its options."""
 
 from __future__ import annotations
 
