@@ -37,7 +37,7 @@ def test_evidence_is_fetched_seen_and_used(browser, base, people):  # noqa: F811
         require_for_everybody(source, "en")
         press(source, "evidence.answer-send")
         require_for_everybody(source, "en")
-        source.get_by_text(translate("evidence.answer-provided"), exact=True).click()
+        source.get_by_label(translate("evidence.answer-provided"), exact=True).check()
         source.locator("#field-current_address").fill(ADDRESS)
         press(source, "evidence.answer-send")
         expect(source.get_by_role("status")).to_have_text(translate("evidence.answered"))
