@@ -64,4 +64,5 @@ class EarlierCases(TypedDict):
     """The department's recent payments for other benefits, or into the same bank account. They bring no warning."""
     has_more_payments: NotRequired[bool]
     payments: NotRequired[dict[str, list[EarlierPayment]]]
-    """By the numbers of the cases above and of the case's `repeats`, if the reader may open them."""
+    """By the numbers of the cases above and of the case's `repeats`, if the reader may open them. A case that was
+    reopened can have several approvals, the latest first."""

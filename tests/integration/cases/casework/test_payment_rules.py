@@ -240,6 +240,17 @@ def test_the_page_says_for_whom_how_much_when_and_where_to(office):
     assert "6222020200112230" not in line
 
 
+def test_a_replaced_approval_does_not_look_like_a_further_payment(office):
+    office.pay(first := office.claim("aid"), ("2026-01", "2026-12"))
+    office.act(first, "reopen")
+    office.pay(first, ("2025-01", "2025-12"), "approve")
+    _, current, replaced = office.read_line(office.claim("aid"), first).split("<br>")
+    assert "2025年1月" in current
+    assert "已失效" not in current
+    assert "2026年1月" in replaced
+    assert "已失效" in replaced
+
+
 def test_the_departments_other_payments_of_a_year_are_shown_without_a_warning(office):
     office.pay(other := office.claim("other-aid"))
     office.act(proof := office.claim("proof"), "accept_and_approve")
