@@ -267,7 +267,7 @@ events:
       {% if collection == "payment" %}
       The office will pay the money. You do not need to collect a document. You can download the decision from your application.
       {% elif collection == "unannounced" %}
-      You can download the decision from your application. If there is a document to collect, we will tell you when it is ready.
+      You can download the result from your application. If there is a document to collect, we will tell you when it is ready.
       {% elif "download" in delivery and "counter" in delivery %}
       You can download the result from your application now, or collect it at the counter. Bring your identity document to the counter.
       {% elif "download" in delivery %}

@@ -152,7 +152,7 @@ events:
       {% if collection == "payment" %}
       款项由办理部门发放，您不用到窗口领取证件。决定书可以在申请页面下载。
       {% elif collection == "unannounced" %}
-      决定书可以在申请页面下载。如有证件需要领取，办好后我们会另行通知您。
+      办理结果可以在申请页面下载。如有证件需要领取，办好后我们会另行通知您。
       {% elif "download" in delivery and "counter" in delivery %}
       您现在就可以在申请页面下载结果，也可以带上身份证件到窗口领取。
       {% elif "download" in delivery %}

@@ -152,7 +152,7 @@ events:
       {% if collection == "payment" %}
       款項由辦理部門發放，您不用到窗口領取證件。決定書可以在申請頁面下載。
       {% elif collection == "unannounced" %}
-      決定書可以在申請頁面下載。如有證件需要領取，辦好後我們會另行通知您。
+      辦理結果可以在申請頁面下載。如有證件需要領取，辦好後我們會另行通知您。
       {% elif "download" in delivery and "counter" in delivery %}
       您現在就可以在申請頁面下載結果，也可以帶上身份證明文件到窗口領取。
       {% elif "download" in delivery %}
