@@ -4,18 +4,20 @@ import json
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from threading import Barrier
 
 import pytest
 from sqlalchemy import text
 
 from chassis.util import clock
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import FILE_SCOPE, Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.duplicate_claims.commands import backfill_hashes
+from services.cases.core.partners import store as agreements
+from services.cases.core.partners.domain import FilingAgreement
 from services.cases.diagnostics import blocked_automatic_services
 from services.cases.documents.results import official_seals
 from services.cases.filing.automatic import checks
@@ -221,6 +223,22 @@ def test_an_officer_reads_what_is_unproved_and_the_applicant_does_not(city, item
     case = ann.file(item, **answers)
     assert city.reasons(case) == reasons
     assert "referral_reasons" not in json.dumps(ann.call("get_case_file", case["number"]))
+
+
+def test_an_officer_decides_a_partners_case_without_being_asked_for(city):
+    """A partner's `wants_officer` is dropped, which is safe only while this holds."""
+    now = clock.now()
+    name = dict.fromkeys(("zh-Hans", "zh-Hant", "en"), "Bank")
+    agreement = FilingAgreement(
+        partner="bank", reference="R", name=name, items=("matched",), ends_at=now + timedelta(days=1)
+    )
+    with city.database.transaction() as session:
+        agreements.add(session, agreement, now)
+    bank = Actor("org-bank", "org-bank", organisation="bank", scopes=(FILE_SCOPE,))
+    ann = Applicant(city)
+    filing = ("matched", ann.form, "L-1", ann.actor.subject)
+    case = city.call("submit_by_partner", *filing, actor=bank, account=ann.account, options={})
+    assert city.reasons(case) == ["represented"]
 
 
 def test_a_second_factor_verifies_nobody(city):
