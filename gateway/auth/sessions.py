@@ -379,8 +379,7 @@ class Visits:
         except (SessionEnded, TokenRefused):
             self._visits.forget(secret)
             return None
-        # Version skew with 0.9: its `identity` does not describe the clerk.
-        clerk = visit.get("clerk", {"name": "", "roles": ["clerk"]})
+        clerk = visit["clerk"]
         return Visitor(
             secret,
             visit["name"],

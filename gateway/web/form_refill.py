@@ -39,7 +39,7 @@ NOT_TYPED = OF_QUESTIONS | {
     *("document", "edited", "event", "line", "queue", "service", "ticket", "unread_section"),
     # where somebody is, and from which page they come
     *("acted", "after", "asked_at", "assigned", "awaited", "cursor", "latitude", "left", "longitude", "next"),
-    *("found", "older", "seen_at", "shown"),
+    *("found", "older", "seen_at", "shown", "were_published"),
     # buttons
     *("act", "action", "begin", "change", "correct", "day", "decision", "delivery", "despite", "do", "does", "draft"),
     *("close", "demo", "newer", "outcome", "rate", "remove", "reply", "show", "sure", "use-colour"),

@@ -28,7 +28,12 @@ def deleted_cookies(response: Any) -> set[str]:
     return {set_.partition("=")[0] for set_ in response.headers.get_list("set-cookie") if "Max-Age=0" in set_}
 
 
+def visit_of(token: str, name: str = "张*", ends_at: str = "2026-11-01T02:03:04+00:00") -> dict[str, Any]:
+    """Return a response of `identity.get_visit`."""
+    return {"access_token": token, "name": name, "ends_at": ends_at, "clerk": {"name": "王芳", "roles": ["clerk"]}}
+
+
 def visiting(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     token = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"})
-    visit = {"access_token": token, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
+    visit = visit_of(token)
     return at("onehall_visit", {"identity.get_visit": visit, **answers})

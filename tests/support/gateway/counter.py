@@ -6,6 +6,7 @@ from typing import Any
 
 from onehall.contracts.id_numbers import with_check_digit
 from tests.support.gateway.applicant_client import EN, KEY, Filled
+from tests.support.gateway.channels import visit_of
 from tests.support.gateway.fakes import (
     CASE,
     FILE,
@@ -27,7 +28,7 @@ def serving(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     of_clerk = make_token(client_id="hall", channel="hall", sub="clerk-1", roles=["clerk"])
     of_person = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"})
     session = {"client": "hall", "access_token": of_clerk, "name": "王芳", **SESSION_DEFAULTS}
-    visit = {"access_token": of_person, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
+    visit = visit_of(of_person)
     known = {"identity.get_web_session": session, "identity.get_visit": visit, "identity.end_visit": None}
     filed = {
         "cases.get_counter": [],

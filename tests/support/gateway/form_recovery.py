@@ -12,6 +12,7 @@ import httpx2
 from gateway.rpc.calls import Call
 from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded
 from tests.support.gateway.applicant_client import FakeDraft
+from tests.support.gateway.channels import visit_of
 from tests.support.gateway.fakes import (
     BASE,
     FILE,
@@ -79,7 +80,7 @@ class Identity(FakeRpc):
         if secret in self.over:
             raise SessionEnded
         token = make_token(client_id="hall", channel="hall", sub=citizen, act={"sub": clerk})
-        return {"access_token": token, "name": citizen, "ends_at": "2026-11-01T02:03:04+00:00"}
+        return visit_of(token, citizen)
 
 
 class Browser:

@@ -13,7 +13,7 @@ from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION as PLACES
 from services.cases.service import CasesService
 from tests.support.gateway import kiosk
-from tests.support.gateway.channels import at
+from tests.support.gateway.channels import at, visit_of
 from tests.support.gateway.city import make_city, named
 from tests.support.gateway.fakes import EMPTY_START, make_token
 from tests.support.gateway.sessions import acting, acting_for, signed_in
@@ -159,7 +159,7 @@ def test_a_kiosk_knows_its_district_and_forgets_a_visitors_choice():
 @pytest.mark.parametrize(("hall", "link"), [("civic-centre", "a/form"), (None, "a")])
 def test_a_counter_opens_its_own_districts_form_or_asks(hall, link):
     token = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"}, hall=hall)
-    visit = {"access_token": token, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
+    visit = visit_of(token)
     _, client = at("onehall_visit", responses() | {"identity.get_visit": visit, "cases.get_counter": []})
     assert linked(client.get("/hall/visit/")) == linked(client.get("/hall/visit/?q=老年")) == [link]
 

@@ -32,7 +32,7 @@ from tests.support.cases.transactions import transaction
 from tests.support.factories.companies import new_credit_code
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.gateway.channels import session_of
+from tests.support.gateway.channels import session_of, visit_of
 from tests.support.gateway.fakes import make_gateway_client, make_token
 from tests.support.gateway.item_editing import HEADERS, PageForm, ReplicaRpc, staff_client
 
@@ -374,7 +374,7 @@ def open_pages(city, person, channel):
     token = make_token(client_id="hall", channel="hall", act={"sub": "carol"}, checks=["id-number"], **claims)
     answers = {
         "identity.get_web_session": session_of(channel, **claims) | {"subject": person.subject},
-        "identity.get_visit": {"access_token": token, "name": "陈*", "ends_at": "2099-01-01T00:00:00+00:00"},
+        "identity.get_visit": visit_of(token, "陈*", "2099-01-01T00:00:00+00:00"),
         "identity.get_known_facts": person.account,
     }
     if channel == "app":

@@ -2,6 +2,7 @@
 
 from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.gateway.applicant_client import EN
+from tests.support.gateway.channels import visit_of
 from tests.support.gateway.counter import serving
 from tests.support.gateway.fakes import make_token
 
@@ -55,6 +56,6 @@ def test_the_guardians_visit_is_kept_while_the_child_is_served() -> None:
 
 def test_the_clerk_returns_from_the_child_to_the_guardian() -> None:
     token = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"}, visitor="mother")
-    _, gateway = serving(**{"identity.get_visit": {"access_token": token, "name": "张*雨"}})
+    _, gateway = serving(**{"identity.get_visit": visit_of(token, "张*雨")})
     gateway.cookies.set("onehall_messenger", "v-0")
     assert gateway.post(f"{URL}/return", follow_redirects=False).cookies["onehall_visit"] == "v-0"

@@ -20,6 +20,7 @@ from onehall.contracts.errors import (
 )
 from onehall.contracts.identity_documents import recognized
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
+from tests.support.gateway.channels import visit_of
 from tests.support.gateway.counter import ANOTHER, ANSWERS, FORM, filing, serving
 from tests.support.gateway.fakes import CASE, FILE, ITEM, FakeRpc, GatewayClient, documents_of, make_token
 
@@ -407,9 +408,9 @@ def test_an_optional_original_can_be_ticked_but_is_not_demanded() -> None:
     assert "lease" in options["seen"]
 
 
-def company_visit() -> dict[str, str]:
+def company_visit() -> dict:
     token = make_token(sub="company:1", client_id="hall", channel="hall", act={"sub": "clerk-1"})
-    return {"access_token": token, "name": "好味餐饮", "ends_at": "2026-11-01T02:03:04+00:00"}
+    return visit_of(token, "好味餐饮")
 
 
 def test_a_companys_receipt_does_not_ask_for_a_progress_code() -> None:

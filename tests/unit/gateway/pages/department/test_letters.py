@@ -19,7 +19,7 @@ from gateway.printing.letters import postal_addresses, template_context
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.notify.kinds import topics
 from services.notify.letters import domain
-from tests.support.gateway.channels import at, session_of
+from tests.support.gateway.channels import at, session_of, visit_of
 from tests.support.gateway.fakes import FakeRpc, web_session
 from tests.support.gateway.sessions import signed_in
 
@@ -231,7 +231,8 @@ def test_the_postal_address_is_given_by_its_owner_or_by_a_clerk_for_the_citizen(
     channel = "web" if there == "/account" else "hall"
     by = {} if channel == "web" else {"act": {"sub": "a-clerk"}}
     session = session_of(channel, **by) | {"ends_at": "2126-01-01T00:00:00+00:00"}
-    answers = dict.fromkeys(("identity.get_web_session", "identity.get_visit"), session)
+    visit = visit_of(session["access_token"], ends_at=session["ends_at"])
+    answers = {"identity.get_web_session": session, "identity.get_visit": visit}
     saving = {"identity.set_postal_address": None, "identity.remove_postal_address": None}
     rpc, gateway = at(cookie, answers | saving | {"identity.get_postal_address": None})
     page = gateway.get(f"{there}/postal-address").text
