@@ -10,6 +10,7 @@ from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.documents.attachments import OPEN
 from gateway.web.page import Page
 from gateway.web.templates import dial
+from onehall.contracts.collection import NOTHING_TO_COLLECT
 
 MAX_SHOWN: Final = 3
 
@@ -74,7 +75,8 @@ def _list_booking(page: Page, file: CaseFile) -> list[SideLink]:
     if not city.current().can_book(case["item"], case["department"], case["region"]):
         return []
     url = f"{page.channel.base}/items/{case['item']}/book?case={case['number']}"
-    awaits_collection = case["decision"] == "approved" and not case["delivered_by"]
+    is_undelivered = case["decision"] == "approved" and not case["delivered_by"]
+    awaits_collection = is_undelivered and case.get("collection") not in NOTHING_TO_COLLECT
     return [
         SideLink(page.translate("booking.book-a-time"), url, "map-pin", case["status"] in OPEN or awaits_collection)
     ]

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from gateway import city
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases.approval_banner import approval_banner_of
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, FakeRpc, make_gateway_client, make_token, web_session
@@ -166,3 +167,17 @@ def test_links_that_matter_now_are_in_sight_and_the_others_are_folded(
     _, gateway = signed_in({"cases.get_case_file": file, "rating.list_encounters": {"items": [], "next": None}})
     side = gateway.get("/cases/OH-1").text.partition("oh-about-case")[2].split("<details")
     assert [re.findall(r'<li><a href="([^"]+)"', part) for part in side[:2]] == [in_sight, folded]
+
+
+@pytest.mark.parametrize(
+    ("collection", "is_in_sight"), [(None, True), ("ready", True), ("unannounced", False), ("payment", False)]
+)
+def test_a_booking_is_in_sight_after_the_approval_only_if_there_is_something_to_collect(
+    collection: str | None, is_in_sight: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(type(city.current()), "can_book", lambda *_: True)
+    case = CASE | {"status": "closed", "decision": "approved", "collection": collection}
+    file = FILE | {"case": case}
+    _, gateway = signed_in({"cases.get_case_file": file, "rating.list_encounters": {"items": [], "next": None}})
+    in_sight, folded = gateway.get("/cases/OH-1").text.partition("oh-about-case")[2].split("<details")[:2]
+    assert ("/book?" in in_sight, "/book?" in folded) == (is_in_sight, not is_in_sight)
