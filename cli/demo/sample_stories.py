@@ -22,8 +22,9 @@ from onehall.contracts.correction_reasons import UNREADABLE
 
 MONTHS: Final = 13
 """A year, and before it the month with which its last one is compared."""
-ORDINARY: Final = (4, 10, 20, 16, 14, 15, 12, 10, 11, 8, 5, 8, 4)
-"""How many cases go well in each month, the last one first. The last two months also have `OF_OTHER_ITEMS`."""
+ORDINARY: Final = (0, 24, 28, 21, 15, 11, 9, 8, 5, 5, 5, 5, 1)
+"""How many cases go well in each month, the last one first. The stories below fill the last month with some 60 cases,
+so these grow towards that number, as on a platform that people are just finding."""
 ORDINARY_ITEMS: Final = (PERMIT, CARD, SOLE_TRADER, MEALS, SOLE_TRADER, MEALS)
 """They need no specimens, which take time to draw. Each of the 80 people applies for an item once, and the other
 stories use up many permits and cards."""

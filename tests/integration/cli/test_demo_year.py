@@ -4,6 +4,7 @@ without problems."""
 import uuid
 from dataclasses import replace
 from datetime import UTC, date, datetime
+from itertools import pairwise
 
 import pytest
 from sqlalchemy import text
@@ -108,12 +109,14 @@ def test_there_is_a_case_in_every_status_and_from_every_channel(session):
 
 def test_each_month_has_enough_cases_for_a_trend(session):
     filed = text(
-        "SELECT count(*) FROM cases WHERE applicant = ANY (:people) GROUP BY date_trunc('month', submitted_at)"
+        "SELECT count(*) FROM cases WHERE applicant = ANY (:people)"
+        " GROUP BY date_trunc('month', submitted_at) ORDER BY date_trunc('month', submitted_at)"
     )
     counts = session.execute(filed, {"people": [person.account for person in PEOPLE]}).scalars().all()
     assert len(counts) == 14
     assert min(counts) >= 4
     assert len(set(counts)) >= 8
+    assert all(later < 2 * earlier for earlier, later in pairwise(counts)), counts
 
 
 def test_each_month_has_an_exact_share_of_good_ratings_also_after_a_second_run(rating_session):
