@@ -30,8 +30,9 @@ _TITLES: Final = {
 }
 """The title of the receipt for each status that is no plain acceptance."""
 _FAILED: Final = ("not_accepted", "withdrawn", "lapsed")
-_ACCEPTANCE_EVENTS: Final = ("case.accepted", "case.provisionally-accepted", "case.not-accepted", "case.lapsed")
-"""The entries of the history that accept a case, or after which it has to be accepted again."""
+_ACCEPTING: Final = ("case.accepted", "case.provisionally-accepted")
+_ENDING_ACCEPTANCE: Final = ("case.not-accepted", "case.lapsed")
+"""After these entries of the history, a case has to be accepted again."""
 
 
 @router.get("/{number:code}/receipt")
@@ -62,10 +63,18 @@ def _title_of(file: CaseFile) -> str:
     if is_approved_automatically(file):
         return "automatic.approved"
     status = file["case"]["status"]
-    events = [entry["event"] for entry in file["history"] if entry["event"] in _ACCEPTANCE_EVENTS]
-    if status == "correction_requested" and not (events and events[-1] in _ACCEPTANCE_EVENTS[:2]):
+    if status == "correction_requested" and not _was_accepted(file):
         status = "submitted"
     return _TITLES.get(status, "counter.accepted")
+
+
+def _was_accepted(file: CaseFile) -> bool:
+    for entry in reversed(file["history"]):
+        if entry["event"] in _ACCEPTING:
+            return True
+        if entry["event"] in _ENDING_ACCEPTANCE:
+            return False
+    return False
 
 
 def _document_names(file: CaseFile, translate: Catalogue) -> list[str]:
