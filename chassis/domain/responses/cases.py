@@ -240,6 +240,8 @@ class HistoryEntry(TypedDict):
     """for staff: the department's own system, if the colleague did this there"""
     agent: NotRequired[str]
     is_undone: NotRequired[bool]
+    office: NotRequired[str]
+    """the department of the officer, if that is certain"""
 
 
 class History(TypedDict):

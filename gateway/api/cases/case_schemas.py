@@ -23,7 +23,7 @@ from onehall.contracts.case_actions import NEED_NOTE
 from onehall.contracts.responses import tasks
 
 TASKS: Final = "what the applicant has to do, the most urgent first"
-UNPUBLISHED_IN_HISTORY: Final = {"agent", "is_undone"}
+UNPUBLISHED_IN_HISTORY: Final = {"agent", "is_undone", "office"}
 
 
 class CaseFiling(Body):

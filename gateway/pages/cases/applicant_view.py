@@ -9,7 +9,6 @@ from chassis.domain.responses.cases import CaseView, HistoryEntry
 from chassis.util import clock
 from gateway.pages.cases import lead_card, live_updates, status_text, workflow_steps
 from gateway.pages.cases.approval_banner import approval_banner_of
-from gateway.pages.cases.history_offices import list_offices
 from gateway.pages.cases.next_step import Shown, next_step
 from gateway.pages.cases.side_links import choose_links
 from gateway.pages.documents.evidence import never_requested
@@ -56,7 +55,6 @@ def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, A
         "request_card": request_card,
         "ending_card": ending_card,
         "side_links": choose_links(page, file, contacts["office"]["phone"], has_lead_card=has_lead_card),
-        "office_names": _name_offices(page, file),
         "can_rate": can_rate,
         "never_asked": never_requested(file, common["documents"], page.translate) if common["is_open"] else [],
         "history": [entry | _who(page, entry, file) for entry in entries],
@@ -123,18 +121,6 @@ def _confirmed_by(page: Page, entry: HistoryEntry, file: CaseFile) -> str:
     else:
         name = page.translate("step.staff")
     return page.translate("step.confirmed-by", name=name)
-
-
-def _name_offices(page: Page, file: CaseFile) -> dict[int, str]:
-    """Return the name of the office for each entry of an officer, by the entry's sequence."""
-    department = file["case"]["department"]
-    names = {}
-    for sequence, office in list_offices(file["history"], department).items():
-        if office == department:
-            names[sequence] = status_text.department_of(file, page.translate)
-        else:
-            names[sequence] = page.translate.word("department", office)
-    return names
 
 
 def _progress(steps: list[workflow_steps.ListedStep]) -> tuple[int, int] | None:

@@ -8,7 +8,6 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.corrections import FROM_ROW, row_page
-from gateway.pages.cases.history_offices import list_offices
 from gateway.pages.documents.attachments import described, is_attached
 from gateway.pages.documents.declarations import declared
 from gateway.pages.documents.evidence import unused_in_parts
@@ -49,7 +48,6 @@ async def _show(page: Page, number: str, status: int = 200, error: str = "") -> 
             (each["title"], [parts[item]["item_name"] for item in each["parts"]]) for each in joint["differing"]
         ],
         is_mine=is_mine,
-        office_names=_name_offices(page, joint),
         just_submitted=just_submitted,
         first_by=min(
             (expected_on(part["due"]) or "" for part in joint["parts"] if (part["due"] or {}).get("on")), default=None
@@ -57,17 +55,6 @@ async def _show(page: Page, number: str, status: int = 200, error: str = "") -> 
         fault=error,
         **_documents(page, joint),
     )
-
-
-def _name_offices(page: Page, joint: dict[str, Any]) -> dict[tuple[str, int], str]:
-    """Return the name of the office for each entry of an officer, by the number of its part and its sequence."""
-    names = {}
-    for part in joint["parts"]:
-        history = [entry for entry in joint["history"] if part["number"] and entry["number"] == part["number"]]
-        for sequence, office in list_offices(history, part["department"]).items():
-            own_name = page.translate.pick(part["department_name"]) if office == part["department"] else ""
-            names[part["number"], sequence] = own_name or page.translate.word("department", office)
-    return names
 
 
 def _documents(page: Page, joint: dict[str, Any]) -> dict[str, Any]:

@@ -27,6 +27,7 @@ from services.cases.casework.case_licence import add_licence
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.commands import may_ask
 from services.cases.casework.erasure.access import may_erase
+from services.cases.casework.history_offices import add_offices
 from services.cases.casework.second_officer_confirmation import queries as confirmation_queries
 from services.cases.casework.statutory_dates import add_statutory_dates
 from services.cases.casework.step_records.queries import records_for
@@ -237,6 +238,7 @@ def file_of(
         {**entry_view(entry, names, askers), **_agent_of(entry, tx, case), **_undone_view(entry, undone)}
         for entry in readable(rows, tx.actor)
     ]
+    add_offices(history, rows, item.procedure)
     described = declaration_rules.described(with_blank_forms(item.description, tx.catalogue.blank_forms))
     evidence = evidence_of(tx, case, form, purpose)
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, number) if found.has_files else []

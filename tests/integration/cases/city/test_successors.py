@@ -133,6 +133,16 @@ def town(cases_database, seeded, servers, tmp_path):
         session.execute(text("DELETE FROM published_items WHERE code = ANY (:codes)"), {"codes": codes})
 
 
+def test_the_history_names_the_office_of_its_time_after_a_transfer_and_a_merger(town):
+    number = town.file_case(town.meals)
+    town.act(number, "transfer", officer(town.old), to=town.third)
+    town.act(number, "accept", officer(town.third))
+    assert rules(town.change(offices=[town.office(town.third, closed=True, successor=town.new)])) == []
+    town.act(number, "approve", officer(town.new))
+    history = town.call("get_case_file", number, actor=officer(town.new))["history"]
+    assert [entry.get("office") for entry in history[:4]] == [None, town.old, town.third, town.new]
+
+
 def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town):
     decided, waiting, elsewhere = (town.file_case(town.meals) for _ in range(3))
     town.act(decided, "accept_and_approve", officer(town.old))

@@ -68,6 +68,7 @@ def test_one_history_has_the_rating_and_names_each_channel() -> None:
         HISTORY[0] | {"sequence": sequence, "event": event, "actor": actor, "channel": channel}
         for sequence, (event, actor, channel, _) in enumerate(steps, 1)
     ]
+    history[4]["office"] = CASE["department"]
     _, gateway = signed_in({"cases.get_case_file": FILE | {"history": history}})
     timeline = gateway.get("/cases/OH-1?lang=en").text.partition('id="history"')[2].partition("</ol>")[0]
     labels = [re.findall('__channel">(.*?)<', entry) for entry in timeline.split("oh-timeline__event")[1:]]
@@ -130,22 +131,15 @@ def test_an_approval_is_said_once_and_the_certificate_is_one_press_away(theme: s
     assert unfolded.count('class="govuk-button" href="/cases/OH-1/result"') == 1
 
 
-def test_history_names_the_office_that_had_the_case_at_the_time() -> None:
-    steps = [
-        ("transferred", {"giver": "first-office", "taker": "second-office"}),
-        ("accepted", {}),
-        ("delegated", {"giver": "second-office", "taker": "third-office"}),
-        ("suspended", {}),
-        ("rectification-closed", {}),
-    ]
+def test_history_names_an_office_only_if_the_entry_has_one() -> None:
+    offices = [{"office": "first-office"}, {"office": CASE["department"]}, {}]
     history = [
-        HISTORY[0] | {"sequence": sequence, "event": f"case.{event}", "actor": "officer", "details": details}
-        for sequence, (event, details) in enumerate(steps, 2)
+        HISTORY[0] | {"sequence": sequence, "event": "case.accepted", "actor": "officer"} | office
+        for sequence, office in enumerate(offices, 2)
     ]
-    case = CASE | {"department": "second-office", "handled_by": "third-office"}
-    _, gateway = signed_in({"cases.get_case_file": FILE | {"case": case, "history": HISTORY + history}})
+    _, gateway = signed_in({"cases.get_case_file": FILE | {"history": HISTORY + history}})
     named = re.findall(r'"oh-history__channel">([^<]+)', gateway.get("/cases/OH-1?lang=en").text)
-    assert named == ["third-office", "second-office", "second-office", "first-office", "online"]
+    assert named == ["Civil Affairs", "first-office", "online"]
 
 
 ASK, CALL, RATE = "/messages/new?case=OH-1", "tel:12345", "/cases/OH-1/encounters"

@@ -39,14 +39,6 @@ def test_system_actions_show_no_channel() -> None:
     assert page.count(">online</span>") == 1
 
 
-def test_history_names_the_office_of_each_part() -> None:
-    part = PART | {"number": "OH-2", "department_name": {"en": "Housing Office"}}
-    entry = {"event": "case.accepted", "item_name": NAME, "at": PART["updated_at"], "channel": "web", "note": None}
-    history = [entry | {"number": "OH-2", "sequence": 2, "actor": "officer"}]
-    _, gateway = signed_in({"cases.get_joint_case": JOINT | {"parts": [part], "history": history, "differing": []}})
-    assert '"oh-history__channel">Housing Office<' in gateway.get("/joint/OH-1", headers=EN).text
-
-
 def test_history_names_the_actor_for_a_reader_who_is_not_the_applicant() -> None:
     entry = {"event": "case.submitted", "item_name": NAME, "at": PART["updated_at"], "channel": "web", "note": None}
     history = [entry | {"number": "OH-2", "sequence": 1, "actor": "citizen"}]
