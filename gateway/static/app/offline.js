@@ -27,7 +27,9 @@ const showCertificates = (kept) => {
     row.querySelector("summary span").textContent = name;
     const isOver = Boolean(until) && today > until;
     const card = document.adoptNode(new DOMParser().parseFromString(page, "text/html").body.firstChild);
-    card.classList.toggle("oh-shown--over", isOver);
+    const isEarly = today < (card.dataset.from ?? "");
+    card.classList.toggle("oh-shown--over", isOver || isEarly);
+    row.querySelector("[data-early]").hidden = !isEarly;
     row.querySelector("[data-over]").hidden = !isOver;
     row.querySelector("[data-card]").append(card);
     section.append(row);

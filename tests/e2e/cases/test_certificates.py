@@ -212,6 +212,17 @@ def test_a_certificate_is_stored_for_offline_use_until_its_holder_signs_out(brow
         assert width_of_code(phone) > 280
         expect(phone.locator("[data-certificates] .oh-shown")).to_contain_text("Status at")
         expect(phone.locator("[data-certificates] .oh-shown .govuk-tag")).to_have_count(0)
+        expect(phone.get_by_text("Not yet valid")).to_be_hidden()
+        # the copy has no status, so the page must say that its first day has not come
+        phone.context.set_offline(False)
+        phone.goto(f"/app/certificates/{number}-1")
+        for is_kept in (False, True):
+            phone.get_by_label(translate("certificates.keep")).set_checked(is_kept)
+            expect(phone.locator("[data-keeping]")).not_to_have_attribute("aria-busy", "true")
+            phone.locator("#shown").evaluate("card => { card.dataset.from = '2999-01-01'; }")
+        phone.context.set_offline(True)
+        phone.goto("/app/certificates")
+        expect(phone.get_by_text("Not yet valid")).to_be_visible()
         sign_out_online(phone)
         phone.context.set_offline(True)
         phone.goto("/app/certificates")
