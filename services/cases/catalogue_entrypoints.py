@@ -4,6 +4,7 @@ subdomains above it."""
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Any
 
 from chassis.domain.responses.records import RecordTile
@@ -119,6 +120,10 @@ class CatalogueEntrypoints(CasesBase):
 
         `fetched` lists the documents that may be fetched with the applicant's consent, and their sources.
         """
+        if code not in self.catalogue:
+            # An editor opens a new item's page right after publishing it, maybe before this replica has loaded it.
+            with suppress(ServiceUnavailable):
+                self._newest_catalogue()
         catalogue = self.catalogue
         if version is None:
             item = catalogue.get(code)

@@ -8,6 +8,7 @@ from sqlalchemy import text
 
 from chassis.domain import shared_option_lists
 from gateway import city
+from onehall.contracts.errors import NotFound
 from services.cases.rules import validation
 from tests.support.cases.city import Replica
 from tests.support.factories.official_lists import as_workbook, with_marks
@@ -35,6 +36,15 @@ def load(run, tmp_path):
         return run("import-list", code, "list.csv", *options)
 
     return load
+
+
+def test_a_new_item_is_found_before_the_replica_has_polled(run, load, tmp_path, cases_database):
+    replica = Replica(cases_database)
+    with pytest.raises(NotFound):
+        replica.call("get_item", "transfer")
+    (tmp_path / "transfer.yaml").write_text(SOURCE)
+    assert load("代码,名称\n01,第一小学\n")[0] == run("publish", "transfer.yaml")[0] == 0
+    assert replica.call("get_item", "transfer")["version"] == 1
 
 
 def test_a_list_changes_without_republishing_and_old_answers_stay_valid(run, load, tmp_path, cases_database):
