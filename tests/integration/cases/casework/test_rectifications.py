@@ -84,7 +84,9 @@ def test_nobody_who_acts_for_the_applicant_reads_that_they_have_rated(cases_data
     rating_events = {"case.rated", "case.rating-changed", "case.rectification-opened"}
     for reader, is_visible in ((citizen, True), (OFFICER, True), (delegate, False)):
         history = call(case_file.get_history, number, actor=reader)["items"]
-        assert history == call(case_file.get_case_file, number, actor=reader)["history"]
+        on_page = call(case_file.get_case_file, number, actor=reader)["history"]
+        # only the pages name an entry's office
+        assert history == [{name: value for name, value in entry.items() if name != "office"} for entry in on_page]
         assert {entry["event"] for entry in history} & rating_events == (rating_events if is_visible else set())
     assert call(case_file.get_version, number, actor=citizen) == before + len(rating_events)
     assert call(case_file.get_version, number, actor=delegate) == before, (
