@@ -356,7 +356,7 @@ def test_anonymous_rating_and_its_answer_publish_no_event(city):
     assert response["actions"] == ["satisfied", "dissatisfied"]
 
 
-@pytest.mark.attack("somebody is recognised by a message about the answer to their anonymous rating")
+@pytest.mark.attack("a follow-up message reveals who gave an anonymous rating")
 def test_whoever_was_invited_is_asked_again_on_the_same_day(city):
     """Nobody can distinguish people who have rated, with or without their name, from people who have not."""
     city.rate(city.cases[0], score=1)

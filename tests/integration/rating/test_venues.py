@@ -123,7 +123,7 @@ def marks_of(within, department):
             return found
 
 
-@pytest.mark.attack("a clerk rates for citizens, or has them raise a rating")
+@pytest.mark.attack("a clerk rates for citizens, or urges them to raise a rating")
 def test_the_auditor_sees_ratings_that_may_have_been_pressed_for(within, rating_database):
     department = f"department-{uuid.uuid4()}"
     case = Case(rating_database, department=department)
@@ -137,7 +137,7 @@ def test_the_auditor_sees_ratings_that_may_have_been_pressed_for(within, rating_
         within(queries.list_rating_marks, None, None, actor=case.citizen)
 
 
-@pytest.mark.attack("a clerk rates for citizens, or has them raise a rating")
+@pytest.mark.attack("a clerk rates for citizens, or urges them to raise a rating")
 def test_a_burst_from_one_browser_or_window_is_marked(within, rating_database):
     department, browser = f"department-{uuid.uuid4()}", Origin(f"browser-{uuid.uuid4()}")
     for _ in range(7):

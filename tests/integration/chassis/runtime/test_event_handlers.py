@@ -110,7 +110,7 @@ def test_a_handler_that_is_interrupted_counts_as_failed(publish, done):
     wait_until("it is handled", lambda: done(event.subject) == 1)
 
 
-@pytest.mark.attack("the encoding, compression or headers of one message block or end a service")
+@pytest.mark.attack("a message's encoding, compression or headers make a service hang or crash")
 def test_a_message_marked_as_compressed_is_never_decompressed(channel, publish, done):
     """Sources of evidence publish to the bus, and a few of their bytes must not fill the memory of a service."""
     event = publish(a_number())
@@ -142,7 +142,7 @@ def nested(depth: int) -> bytes:
     return functools.reduce(lambda value, _: b"F" + table(value), range(depth), b"V")
 
 
-@pytest.mark.attack("the encoding, compression or headers of one message block or end a service")
+@pytest.mark.attack("a message's encoding, compression or headers make a service hang or crash")
 @pytest.mark.parametrize(
     "properties",
     [

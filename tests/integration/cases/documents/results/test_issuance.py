@@ -236,7 +236,7 @@ def test_downloads_of_a_result_are_rate_limited(office):
     office.download(number, at=NOW + timedelta(minutes=2))
 
 
-@pytest.mark.attack("the code of a result tells who somebody is")
+@pytest.mark.attack("a result's verification code reveals its holder")
 def test_verifying_a_code_shows_the_status_and_only_a_masked_name(office):
     number = office.decide()
     code = office.read(number)["code"]

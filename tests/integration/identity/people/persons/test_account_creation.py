@@ -613,7 +613,7 @@ def test_the_counter_accepts_the_entered_number_or_a_phone_code_as_proof_of_owne
     assert at_counter(driver, other, number, clerk, name="王小明")["level"] == 3
 
 
-@pytest.mark.attack("somebody registers under another person's number, and waits until that person shows their card")
+@pytest.mark.attack("somebody registers with a victim's ID number, and waits for the victim to visit a counter")
 def test_without_a_code_only_a_recovery_gives_the_third_level(driver):
     account, number = driver.register(), new_id_number()
     assert at_counter(driver, account, number)["level"] == 2
