@@ -24,6 +24,11 @@ from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.long
 BUCKET = "onehall-files"
+NAMED_FILES = """
+    SELECT id::text FROM attachments
+    UNION SELECT id::text FROM blank_forms
+    UNION SELECT result_seals.id::text FROM result_seals JOIN results ON results.id = result JOIN cases USING (number)
+"""
 
 
 def has_queues(ledger: Ledger) -> bool:
@@ -62,9 +67,10 @@ def test_a_backup_under_load_loses_and_duplicates_nothing_and_reuses_no_case_num
         people.renew()
         for photo in photos_before:
             assert people.sign_in("citizen").get(f"/api/v1/documents/{photo}").raise_for_status().content
-        files = "SELECT id::text FROM attachments UNION SELECT id::text FROM blank_forms"
-        named = {file for (file,) in ledger.query("cases", files)}
-        assert {folder.name for folder in platform.state.files.iterdir()} <= named, "no papers of lost cases are left"
+        # the store first, because notices are still being sealed
+        stored = {folder.name for folder in platform.state.files.iterdir()}
+        named = {file for (file,) in ledger.query("cases", NAMED_FILES)}
+        assert stored <= named, "no papers of lost cases are left"
         assert people.file().json()["number"] > max(issued)
 
 
