@@ -12,9 +12,9 @@ from sqlalchemy import text
 from chassis.db.database import Session
 
 MIN_BACKOFF: Final = timedelta(seconds=5)
-MAX_BACKOFF: Final = timedelta(days=1)
+MAX_BACKOFF: Final = timedelta(hours=1)
 """The exponential backoff between two attempts at the seal service. Each pause is three times as long as the one
-before."""
+before. The maximum is also how long a result may wait after an outage has ended."""
 WITHDRAWING: Final = date.min
 """The last day of a seal whose withdrawal has begun. No result has this day, so the seal never fits one again."""
 

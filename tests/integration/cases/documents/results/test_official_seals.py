@@ -227,7 +227,7 @@ def test_without_a_seal_service_no_seal_is_scheduled_or_shown(city):
 # What the seal service may do
 
 
-def test_a_busy_service_is_retried_with_backoff_capped_at_a_day(city):
+def test_a_busy_service_is_retried_with_backoff_capped_at_an_hour(city):
     number = city.approve()
     city.service.mood = "busy"
     pauses = []
@@ -239,11 +239,11 @@ def test_a_busy_service_is_retried_with_backoff_capped_at_a_day(city):
         pauses.append(round((next_at - datetime.now(UTC) - city.later).total_seconds()))
         city.seal()  # too early
         city.later += timedelta(seconds=pauses[-1] + 1)
-    # each is shorter by the time until it was read, so those of a day have no order among them
-    growing = [pause for pause in pauses if pause <= 86_000]
+    # each is shorter by the time until it was read, so those of an hour have no order among them
+    growing = [pause for pause in pauses if pause <= 3_200]
     assert pauses[: len(growing)] == sorted(growing)
     assert pauses[0] < 6
-    assert 86_000 < pauses[-1] <= max(pauses) < 86_500
+    assert 3_200 < pauses[-1] <= max(pauses) < 3_700
     assert dependency_health.statuses()[dependency_health.SEALS].fault == "status-503"
 
     city.service.mood = ""
