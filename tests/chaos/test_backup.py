@@ -27,7 +27,7 @@ BUCKET = "onehall-files"
 NAMED_FILES = """
     SELECT id::text FROM attachments
     UNION SELECT id::text FROM blank_forms
-    UNION SELECT result_seals.id::text FROM result_seals JOIN results ON results.id = result JOIN cases USING (number)
+    UNION SELECT case_notices.id::text FROM case_notices JOIN cases USING (number)
 """
 
 
