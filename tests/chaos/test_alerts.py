@@ -26,6 +26,7 @@ from tests.chaos.support.faults import hold_for, leader_lock_held, locked_out_of
 from tests.chaos.support.ports import ALERTS_PORT
 from tests.chaos.support.subscribers import listening, webhook_subscribed
 from tests.conftest import STATE
+from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import People, department
 from tests.support.fakes.webhook_endpoint import listening as endpoint_of
 from tests.support.servers.command_line import run_command
@@ -136,6 +137,13 @@ def dead_letter(platform):
         yield
     finally:
         run_command(platform.environment, "events", "discard", "--subscriber", "rating.cases", "--all")
+
+
+def skip_seal_backoff(platform):
+    """The hour of `SealsLate` is shortened, but the backoff after an outage is not, and would outlast it."""
+    ledger = Ledger(platform, {})
+    ledger.query("cases", "UPDATE result_seals SET next_at = now() WHERE tries > 0 AND next_at > now() RETURNING id")
+    ledger.query("cases", "UPDATE proof_seals SET next_at = now() WHERE attempts > 0 AND next_at > now() RETURNING id")
 
 
 # A healthy platform. These tests come first, because they ask what has ever fired
@@ -280,11 +288,12 @@ def test_read_only_databases_are_reported_once_each(platform, people, alerting):
 
 
 def test_a_mail_server_that_is_down_is_reported(platform, people, alerting):
-    # the same process is the virus scanner
+    # the same process is the virus scanner and the seal service
     expected = {"MailPending", "FilesUnavailable gateway"}
     with stopped(platform, "stand-ins"):
         people.file_until_answered()
         alerting.require_open(expected)
+    skip_seal_backoff(platform)
     alerting.require_solved(expected)
 
 

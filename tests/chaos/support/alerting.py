@@ -51,8 +51,7 @@ def shorten_rules(rules: str) -> str:
     rules = re.sub(r"(_created < )\d+", rf"\g<1>{LONGER}", rules)
     rules = re.sub(r"(keep_firing_for: )\w+", rf"\g<1>{KEEP_FIRING}s", rules)
     rules = re.sub(r'(_oldest_seconds"\}\) > )(60|900)\b', rf"\g<1>{AGE}", rules)
-    # the pauses between attempts at a seal are not shortened, and would outlast the shortened hour after an outage
-    return re.sub(r'((?<!_seal)_oldest_seconds"\}\) > )3600\b', rf"\g<1>{HOUR_OF_AGE}", rules)
+    return re.sub(r'(_oldest_seconds"\}\) > )3600\b', rf"\g<1>{HOUR_OF_AGE}", rules)
 
 
 def shorten_routes(configuration: str) -> str:
