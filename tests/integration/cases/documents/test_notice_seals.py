@@ -179,6 +179,22 @@ def test_an_outage_holds_up_no_case_and_is_measured(desk, error):
     assert desk.notice(number)["seal"] == "sealed"
 
 
+def test_a_notice_is_sealed_within_an_hour_after_a_long_outage(desk):
+    desk.service.error = NoAnswer("timeout")
+    number = desk.begin_with("accept")
+    for _ in range(10):
+        desk.now += timedelta(days=1)
+        desk.seal()
+    desk.service.error = None
+
+    desk.now += timedelta(minutes=59)
+    desk.seal()
+    assert desk.service.documents == []
+    desk.now += timedelta(minutes=2)
+    desk.seal()
+    assert desk.notice(number)["seal"] == "sealed"
+
+
 def test_a_reopening_withdraws_the_seal_of_a_non_acceptance(desk):
     number = desk.begin_with("not_accept")
     desk.seal()
