@@ -34,8 +34,16 @@ def _scan(agent: Agent, document: str) -> Upload:
 
 def _find_offer(form: Form) -> tuple[str, str] | None:
     """Return the value and the URL of the button that fetches a document, or that looks whether it has arrived."""
-    offers = ((value, url) for name, value, url in form.buttons if name == "_offer" and not value.endswith(":upload"))
-    return next(offers, None)
+    for name, value, url in form.buttons:
+        is_objection = "?wrong=" in url
+        if name == "_offer" and not value.endswith(":upload") and not is_objection:
+            return value, url
+    return None
+
+
+def _find_filled_lists(form: Form) -> set[str]:
+    """Return the lists that have a saved row, as those of a second attempt do."""
+    return {value.partition("-")[0] for name, value, _ in form.buttons if name == "_remove_row"}
 
 
 def _tick_statements(form: Form) -> dict[str, list[str]]:
@@ -163,6 +171,7 @@ class Pages(Channel):
         typed = form.fill_gaps(application.answers)
         if application.journey.company and "id_number" in form.fields:
             application.journey.record("identity.prefilled", typed.keys().isdisjoint(("full_name", "id_number")), page)
+        application.empty_lists -= _find_filled_lists(form)
         for name, value, url in form.buttons:
             group = value.partition("-")[0]
             if name == "_add_row" and group in application.empty_lists:
