@@ -5,7 +5,7 @@ from __future__ import annotations
 import io
 from typing import Any
 
-from openpyxl import load_workbook
+from openpyxl import Workbook, load_workbook
 from pypdf import PdfReader
 
 from tests.journeys.browser import Browser, translate
@@ -30,7 +30,9 @@ def check_report(city: City, leader: Browser) -> None:
     assert f"当月申报{filed:,}件" in printed
     assert "东山镇" in printed
 
-    book = load_workbook(io.BytesIO(_download(leader, f"/report.xlsx?month={month}")))
+    # Documents are counted once a minute, and a few journeys take less.
+    wait_until("the documents are counted", lambda: _count_spared(_open_workbook(leader, month)) is not None)
+    book = _open_workbook(leader, month)
     for kind in ("department", "region"):
         columns = _read_columns(book[translate(f"figures.by-{kind}")])
         for figure in _ADDED:
@@ -47,6 +49,15 @@ def check_report(city: City, leader: Browser) -> None:
 
 def _download(browser: Browser, url: str) -> bytes:
     return browser.http.get(url).raise_for_status().content
+
+
+def _open_workbook(leader: Browser, month: str) -> Workbook:
+    return load_workbook(io.BytesIO(_download(leader, f"/report.xlsx?month={month}")))
+
+
+def _count_spared(book: Workbook) -> int | None:
+    columns = _read_columns(book[translate("figures.by-department")])
+    return columns[translate("report-figure.documents_spared")][0]
 
 
 def _read_columns(sheet: Any) -> dict[str, list[Any]]:
