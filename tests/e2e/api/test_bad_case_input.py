@@ -82,7 +82,9 @@ BOMB = sample_files.docx(word__a=bytes(20 * sample_files.MEGABYTE))
 
 
 @pytest.mark.bad_input("an archive or picture that would be huge when unpacked (a decompression bomb)")
-@pytest.mark.bad_input("a file with a forbidden type, a wrong extension, missing bytes, a password or two formats")
+@pytest.mark.bad_input(
+    "a file with a forbidden type, a wrong extension, missing bytes or a password, or two files joined into one"
+)
 @pytest.mark.parametrize(
     ("content", "name", "detail"),
     [

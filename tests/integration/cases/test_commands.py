@@ -112,7 +112,7 @@ def test_null_is_no_answer(submit, cases_database, citizen):
     assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == [("/form/full_name", "required")]
 
 
-@pytest.mark.bad_input("`@` as an email address, a day in the year 49")
+@pytest.mark.bad_input("`@` as an email address, or a date in the year 49")
 @pytest.mark.parametrize(
     ("item", "field", "answer"),
     [

@@ -198,7 +198,7 @@ def test_the_code_of_the_case_rates_without_an_account(case, opinions):
     assert (shown["is_rated"], shown["rating"]) == (True, None)
 
 
-@pytest.mark.bad_input("a rating of 0 or 6, with a long text, or with a reason that does not go with its score")
+@pytest.mark.bad_input("a rating whose score is 0 or 6, whose text is too long, or whose reason does not fit the score")
 @pytest.mark.parametrize(
     ("fields", "pointer"),
     [

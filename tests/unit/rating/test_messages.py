@@ -24,7 +24,7 @@ def ticket(status: str = domain.OPEN, **fields: Any) -> Ticket:
     return Ticket("a", MESSAGE, "question", status, "", AT, AT, department="parks", asker="writer", **fields)
 
 
-@pytest.mark.bad_input("a message of 1 MB, with an impossible map point, or to a department that does not exist")
+@pytest.mark.bad_input("a message that is 1 MB long, has an impossible map point, or names an unknown department")
 @pytest.mark.parametrize(
     ("wrong", "pointers"),
     [

@@ -256,7 +256,9 @@ def test_files_come_from_a_draft_that_belongs_to_nobody(town: Town) -> None:
     assert town.bank.send("POST", "/drafts", json={"item": ITEM, "prefill": True}).status_code == 403
 
 
-@pytest.mark.bad_input("a partner's filing with a wrong name, a consent or a declaration, or without an agreement")
+@pytest.mark.bad_input(
+    "a partner's filing that has a wrong name, includes a consent or declaration, or lacks an agreement"
+)
 def test_what_a_partner_may_not_do_files_nothing(town: Town) -> None:
     filing = town.filing(new_id_number())
     assert town.refused(403, town.api_client(f"{town.partner}-2"), **filing) == [], "it has no agreement"
@@ -428,7 +430,9 @@ def test_no_response_shows_a_partner_that_there_is_a_rating(town: Town) -> None:
     assert changes[-3:] == ["case.closed", "case.reopened", "case.correction-requested"]
 
 
-@pytest.mark.bad_input("a partner's filing with a wrong name, a consent or a declaration, or without an agreement")
+@pytest.mark.bad_input(
+    "a partner's filing that has a wrong name, includes a consent or declaration, or lacks an agreement"
+)
 def test_nobody_is_looked_up_for_a_filing_that_is_refused(town: Town) -> None:
     first, other = town.filing(new_id_number()), town.filing(new_id_number())
     filed = town.bank.post("/cases", **first)["number"]

@@ -54,7 +54,7 @@ def test_the_provider_reads_no_other_encoding_either() -> None:
     assert rpc.of("identity.answer_protocol") == []
 
 
-@pytest.mark.bad_input("a parameter in a URL that was encoded in GBK")
+@pytest.mark.bad_input("a GBK-encoded parameter in a URL")
 def test_gbk_encoded_query_is_422_with_the_reason() -> None:
     rpc = FakeRpc()
     refused = make_gateway_client(rpc).get("/api/v1/items?q=%BE%D3%D7%A1%D6%A4", headers=ENGLISH)

@@ -160,7 +160,9 @@ def test_a_pdf_may_be_padded_with_zero_bytes_or_blanks() -> None:
 
 
 @pytest.mark.bad_input("an archive or picture that would be huge when unpacked (a decompression bomb)")
-@pytest.mark.bad_input("a file with a forbidden type, a wrong extension, missing bytes, a password or two formats")
+@pytest.mark.bad_input(
+    "a file with a forbidden type, a wrong extension, missing bytes or a password, or two files joined into one"
+)
 @pytest.mark.parametrize(
     ("reason", "content", "extension"),
     [

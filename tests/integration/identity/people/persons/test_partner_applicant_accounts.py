@@ -75,7 +75,9 @@ def test_a_repeated_filing_is_compared_with_its_own_applicant_only(driver, bank,
         get_applicant_match(driver.as_call(clerk), number, NAME, subject)
 
 
-@pytest.mark.bad_input("a partner's filing with a wrong name, a consent or a declaration, or without an agreement")
+@pytest.mark.bad_input(
+    "a partner's filing that has a wrong name, includes a consent or declaration, or lacks an agreement"
+)
 def test_a_wrong_name_is_refused_and_attempts_are_rate_limited(driver, bank, clerk):
     number = new_id_number()
     counter_registration.register_at_counter(driver.as_call(clerk), number, NAME)

@@ -88,7 +88,7 @@ def test_a_case_is_shown_to_rating_as_its_applicant_sees_it() -> None:
     assert rpc.of("rating.write_message")[0][1:3] == (None, CASE)
 
 
-@pytest.mark.bad_input("a message of 1 MB, with an impossible map point, or to a department that does not exist")
+@pytest.mark.bad_input("a message that is 1 MB long, has an impossible map point, or names an unknown department")
 @pytest.mark.parametrize(
     ("wrong", "pointer"),
     [

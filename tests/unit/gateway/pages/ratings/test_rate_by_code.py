@@ -67,7 +67,7 @@ def test_the_form_rates_once(rpc):
     assert "already been rated" in gateway.post("/rate", data=CODE_FORM, headers=ENGLISH).text
 
 
-@pytest.mark.bad_input("a rating of 0 or 6, with a long text, or with a reason that does not go with its score")
+@pytest.mark.bad_input("a rating whose score is 0 or 6, whose text is too long, or whose reason does not fit the score")
 @pytest.mark.parametrize(
     ("change", "status"),
     [
