@@ -11,7 +11,8 @@ from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequeste
 from onehall.contracts.events import CaseAccepted
 from onehall.contracts.questions import held_licence
 from services.cases.casework import dependent_parts
-from services.cases.casework.action_handlers import HANDLERS, Handler, list_offered_actions
+from services.cases.casework.action_handlers import HANDLERS, list_offered_actions
+from services.cases.casework.base_handler import Handler
 from services.cases.casework.consultations import commands as consultations
 from services.cases.casework.reminders import commands as reminders
 from services.cases.casework.step_records.commands import require_record
