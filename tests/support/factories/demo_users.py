@@ -14,6 +14,7 @@ from authlib.integrations.httpx_client import OAuth2Client
 from cli.demo.oidc_client import Client, SignInFailed, sign_in
 from cli.demo.stories import ITEM, PASSWORD, SECRET
 from cli.local.platform import Platform
+from tests.support.factories.case_actions import act_and_confirm, send_action
 from tests.support.factories.sample_files import picture
 from tests.support.servers.processes import SLOW, wait_until
 
@@ -110,7 +111,12 @@ class People:
             return list(pool.map(lambda _: self.file(), range(count)))
 
     def act(self, username: str, number: str, action: str, **more: Any) -> httpx2.Response:
-        return self.sign_in(username).post(f"/api/v1/cases/{number}/actions", json={"action": action, **more})
+        """Act as somebody who has seen the originals, enters the required values, and confirms every warning."""
+        return act_and_confirm(self.sign_in(username), number, action, **more)
+
+    def send_action(self, username: str, number: str, action: str, **more: Any) -> httpx2.Response:
+        """Send exactly this action, once."""
+        return send_action(self.sign_in(username), number, action, **more)
 
     def close(self, number: str) -> None:
         """Let a case be closed: the clerk accepts it, and the officer approves it."""
