@@ -127,7 +127,7 @@ def decide_at_once(
     procedure = conditional_steps.load_procedure(tx, tx.item(case.item, case.item_version), case)
     parts = require_person(tx.actor, case, one_step_decision_path.DECISIONS[name])
     steps = one_step_decision_path.actions_to(name, tx.actor, case, procedure)
-    require_version(case, steps[0] if steps else one_step_decision_path.DECISIONS[name], versions)
+    require_version(case, one_step_decision_path.DECISIONS[name], versions)
     if not steps:
         raise _refusal(tx, case, name, parts, procedure)
     if "accept" in steps:

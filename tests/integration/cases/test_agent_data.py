@@ -124,7 +124,7 @@ def test_a_colleagues_renewal_is_about_the_same_employee(first, second, officer)
     draft = first.begin(**worker)
     first.upload(draft, "card")
     number = first(submit_draft, draft)["number"]
-    officer(one_step_decision.act_or_decide, number, "accept_and_approve")
+    officer(one_step_decision.act_or_decide, number, "accept_and_approve", versions="*")
     later = datetime.now(UTC) + timedelta(days=360)
     renewal = second(renew_certificate, f"{number}-1", second.account, now=later)["draft"]
     assert second.form(renewal).items() >= worker.items()
@@ -200,7 +200,7 @@ def test_reuse_and_renewal_offer_only_ones_own_uploads(first, second, officer):
     first.upload(draft, "card")
     plan = second.upload(draft, "plan")
     number = first(submit_draft, draft)["number"]
-    officer(one_step_decision.act_or_decide, number, "accept_and_approve")
+    officer(one_step_decision.act_or_decide, number, "accept_and_approve", versions="*")
     assert list(first(list_earlier_files, {"draft": first.begin()})) == ["card"]
     certificate = second(get_result, number)["number"]
     renewal = second(renew_certificate, certificate, second.account, now=datetime.now(UTC) + timedelta(days=360))

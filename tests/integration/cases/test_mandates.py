@@ -163,7 +163,7 @@ def test_the_case_of_a_principal_counts_as_the_officers_own(cases_database, citi
         do(as_agent, case_actions.act_on_case, number, "correct")
     for action in ("accept", "accept_and_approve", "claim"):
         with pytest.raises(NotPermitted) as refused:
-            do(officer, one_step_decision.act_or_decide, number, action)
+            do(officer, one_step_decision.act_or_decide, number, action, versions="*")
         assert OWN_CASE in refused.value.args
     with pytest.raises(NotPermitted) as refused:
         do(officer, case_file.get_case_file, number, tells=True)

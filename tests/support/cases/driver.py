@@ -33,6 +33,7 @@ NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
 OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
 SUPERVISOR = Actor("mei", "web", roles=("officer", "supervisor"), department="civil-affairs")
+DECISIONS = ("approve", "refuse", "not_accept", "accept_and_approve", "accept_and_refuse")
 
 
 class Driver:
@@ -114,7 +115,8 @@ class Driver:
         `note`, `form`, `versions`, `account` and a whole `details` go to the entrypoint.
         """
         options = _pop(details, "note", "form", "versions", "account", "details")
-        options = {"note": self.note, "versions": self.versions, "details": details or None} | options
+        versions = "*" if action in DECISIONS else self.versions
+        options = {"note": self.note, "versions": versions, "details": details or None} | options
         return self.call("act_on_case", number, action, **options, actor=actor or self.officer, at=at)
 
     def read_case(self, number, actor=None, at=None):

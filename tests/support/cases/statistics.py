@@ -46,7 +46,9 @@ class CountedDepartment:
         return submission.submit_case(transaction(self.session, now=at), filing)["number"]
 
     def act(self, number, action, at=NOW, note=None):
-        case_actions.act_on_case(transaction(self.session, self.handler(number), now=at), number, action, note=note)
+        case_actions.act_on_case(
+            transaction(self.session, self.handler(number), now=at), number, action, note=note, versions="*"
+        )
 
     def handler(self, number):
         """Return an officer of the department that handles this case now."""

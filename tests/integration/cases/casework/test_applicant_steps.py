@@ -70,7 +70,7 @@ def office(cases_database):
 def test_accept_and_approve_does_not_skip_the_applicants_step(office):
     number = office.file()
     with pytest.raises(ActionNotAllowed):
-        office.do(one_step_decision.decide_at_once, number, "accept_and_approve", actor=office.approver)
+        office.do(one_step_decision.decide_at_once, number, "accept_and_approve", actor=office.approver, versions="*")
     file = office.given(number=number).read_case(office.approver)
     assert (file["case"]["status"], file["decisions"]) == ("submitted", ["accept_and_refuse"])
 

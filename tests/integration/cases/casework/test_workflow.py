@@ -14,7 +14,15 @@ from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Mainland, Override, Un
 from chassis.domain.working_days import WEEKDAYS, add_days, count_days, end_of, start_of
 from chassis.util.pagination import encode
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import (
+    ELSEWHERE,
+    ActionNotAllowed,
+    CaseChanged,
+    InvalidInput,
+    NotFound,
+    NotPermitted,
+    VersionNeeded,
+)
 from services.cases.casework import case_file, one_step_decision
 from services.cases.casework.action_options import load_options
 from services.cases.casework.progress import queries as progress
@@ -24,7 +32,7 @@ from services.cases.core.handling import assignable_officers, deadline_timers, n
 from services.cases.lists import bulk_assignment, next_case, officers, worklist
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.action_rules import ACTIONS
-from tests.support.cases.driver import CLERK, NOW, OFFICER
+from tests.support.cases.driver import CLERK, DECISIONS, NOW, OFFICER
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import FOREIGNER, citizen, nothing_due, work
@@ -63,10 +71,10 @@ def test_another_department_may_not_act_and_changes_nothing(work):
     assert work.events(number) == ["case.submitted"]
 
 
-def decide(work, number, actor, name, **kwargs):
+def decide(work, number, actor, name, versions="*", **kwargs):
     with work.database.transaction() as session:
         tx = transaction(session, actor, NOW, calendars=WEEKDAYS_EVERYWHERE, places=EVERYWHERE_ONE_REGION)
-        return one_step_decision.decide_at_once(tx, number, name, **kwargs)
+        return one_step_decision.decide_at_once(tx, number, name, versions=versions, **kwargs)
 
 
 @pytest.mark.parametrize(("name", "decision"), [("accept_and_approve", "approved"), ("accept_and_refuse", "refused")])
@@ -76,6 +84,17 @@ def test_a_decision_in_one_go_has_every_step_in_the_history_and_its_note_once(wo
     found = [(entry["event"], entry["note"]) for entry in work.history(number)]
     assert found[1:] == [("case.accepted", None), (f"case.{decision}", "because"), ("case.closed", None)]
     assert [row.sequence for row in work.outbox(number)] == [1, 2, 3, 4]
+
+
+@pytest.mark.parametrize("action", DECISIONS)
+def test_a_decision_needs_the_version_that_the_officer_has_read(work, action):
+    number = work.file()
+    if action in ("approve", "refuse"):
+        work.act(number, "accept", OFFICER)
+    before = work.events(number)
+    with pytest.raises(VersionNeeded):
+        work.act(number, action, OFFICER, versions=None)
+    assert work.events(number) == before
 
 
 def test_a_decision_in_one_go_is_atomic(work, cases_database):

@@ -595,7 +595,7 @@ def test_a_withdrawn_item_is_not_found_or_filed_and_its_cases_go_on(cases_databa
         application_checks.prepare_filing(after, citizen, application)
     with opened(cases_database, actor=officer, catalogue=after) as tx:
         for action in ("accept", "approve"):
-            case_actions.act_on_case(tx, number, action)
+            case_actions.act_on_case(tx, number, action, versions="*")
         assert [each["number"] for each in list_queries.list_cases(tx, None, None, {"q": "养犬登记"})["items"]] == [
             number
         ]

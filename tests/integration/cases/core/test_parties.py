@@ -190,7 +190,7 @@ def test_the_officer_is_asked_about_the_employee_and_not_about_the_verified_memb
 
     def approve(*confirmed):
         with opened(hall.database, actor=OFFICER, catalogue=CATALOGUE, verified_identity="required") as tx:
-            act_or_decide(tx, number, "accept_and_approve", details={"confirmed": list(confirmed)})
+            act_or_decide(tx, number, "accept_and_approve", details={"confirmed": list(confirmed)}, versions="*")
 
     with pytest.raises(InvalidInput) as asked:
         approve()
@@ -210,7 +210,9 @@ def test_all_warnings_include_the_person_in_a_companys_form(hall, item, typed, w
     typed = typed | {"id_number": new_id_number()}
     number = hall.file(item, hall.member, account=hall.verified(HANDLER), **HANDLER | typed)
     with opened(hall.database, actor=OFFICER, catalogue=CATALOGUE) as tx:
-        act_or_decide(tx, number, "accept_and_approve", details={"confirmed": ["all-warnings", *warnings]})
+        act_or_decide(
+            tx, number, "accept_and_approve", details={"confirmed": ["all-warnings", *warnings]}, versions="*"
+        )
     assert hall.do(case_file.get_case_file, number, actor=OFFICER)["result"]["grounds"]["warnings"] == warnings
 
 

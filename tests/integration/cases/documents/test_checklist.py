@@ -170,7 +170,7 @@ def test_after_the_visit_no_originals_are_brought(call, citizen):
     for action in ("accept", "finish_step"):
         call(OFFICER, act_on_case, number, action, versions=ANY_VERSION)
     assert read_booking(call, citizen, booking) == ["spared", "provided", "if-needed"]
-    call(OFFICER, act_on_case, number, "approve")
+    call(OFFICER, act_on_case, number, "approve", versions="*")
     assert read_booking(call, citizen, booking) == ["spared", "provided", "if-needed"]
 
 
@@ -284,7 +284,7 @@ def test_a_way_that_is_added_by_the_recipe_holds_for_drafts_filings_cases_and_bo
     draft = call(citizen, begin, ONLINE)
     assert call(citizen, list_documents, {"draft": draft})["missing"] == ["deed"]
     for action in ("accept", "approve"):
-        call(OFFICER, act_on_case, earlier, action)
+        call(OFFICER, act_on_case, earlier, action, versions="*")
 
     assert call(citizen, get_draft, draft)["waivers"] == {"card": "own-id", "deed": "approved-before"}
     filed = call(citizen, lambda tx: submit_draft(replace(tx, now=NOW.replace(hour=10)), draft), account=ACCOUNT)

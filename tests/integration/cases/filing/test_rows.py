@@ -228,7 +228,7 @@ def test_duplicates_are_found_row_by_row_whatever_the_ids_and_positions(cases_da
 def test_a_renewal_copies_rows_with_their_files_and_the_export_has_both_forms(cases_database):
     founder = Founder(cases_database).file()
     founder.act("accept")
-    founder.act("approve", details={"granted": {"months": 1}})
+    founder.act("approve", details={"granted": {"months": 1}}, versions="*")
     founder.now += timedelta(days=350)
     renewal = founder.do(renew_certificate, f"{founder.number}-1", None)
     draft = founder.do(get_draft, renewal["draft"])["draft"]
@@ -247,7 +247,11 @@ def test_the_id_numbers_of_rows_are_in_the_form_and_in_no_other_view_event_error
     with pytest.raises(InvalidInput) as refused:
         founder.correct(LI, LI, WANG | {"type": "firm"})
     founder.correct(LI, WANG)
-    shown += [refused.value.faults, founder.act("accept"), founder.act("approve", details={"granted": {"months": 1}})]
+    shown += [
+        refused.value.faults,
+        founder.act("accept"),
+        founder.act("approve", details={"granted": {"months": 1}}, versions="*"),
+    ]
     shown += [founder.do(case_file.get_history, founder.number), founder.do(get_result, founder.number, None)]
     events = founder.select("SELECT body FROM outbox WHERE strpos(body, :number) > 0")
     assert len(events) >= 5

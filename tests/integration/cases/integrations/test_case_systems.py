@@ -330,7 +330,7 @@ def test_statistics_count_the_decisions_of_a_systems_officials(office):
     number, official = office.file(), {"id": "0815", "name": "欧阳明"}
     office.act(number, "assign", OFFICER, details={"to": office.system.subject})
     with office.transaction(office.system) as tx:
-        officials.act_for_official(tx, number, "not_accept", official, note="because")
+        officials.act_for_official(tx, number, "not_accept", official, note="because", versions="*")
     with office.transaction(SUPERVISOR) as tx:
         mine = next(each for each in colleagues(tx) if each["subject"] == office.system.subject)
     assert (mine["open"], mine["done_today"]) == (0, 1)

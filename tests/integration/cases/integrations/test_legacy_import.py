@@ -307,7 +307,7 @@ def test_a_column_or_the_officer_names_what_is_missing_and_no_such_case_lapses(r
 
 def act_on(database, number, actor, action, *, form=None, **details):
     with opened(database, actor=actor, places=read_places()) as tx:
-        case_actions.act_on_case(tx, number, action, note="because", form=form, details=details or None)
+        case_actions.act_on_case(tx, number, action, note="because", form=form, details=details or None, versions="*")
 
 
 def test_the_same_person_gets_all_cases_in_one_account(run, system, number, cases_database):

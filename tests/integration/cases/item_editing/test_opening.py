@@ -121,7 +121,7 @@ def test_after_closing_cases_go_on_and_drafts_wait(parks):
         parks.call("submit_application", code, form, **citizen, acr=2)
     assert parks.call("get_draft", draft, **citizen)["draft"]["is_withdrawn"]
     for action in ("accept", "approve"):
-        parks.call("act_on_case", number, action)
+        parks.call("act_on_case", number, action, versions="*")
     assert parks.call("get_result", number, **citizen)["status"] == "valid"
     set_online(True)
     found = parks.call("get_draft", draft, **citizen)["draft"]
@@ -152,14 +152,17 @@ def test_a_service_is_only_as_online_as_its_guide(parks):
     number = file("tree")
     assert parks.call("get_case_file", number)["decisions"] == ["accept_and_refuse"]
     with pytest.raises(InvalidInput, match="visitRecorded"):
-        parks.call("act_on_case", number, "accept_and_approve", None, None, {"confirmed": []})
+        parks.call("act_on_case", number, "accept_and_approve", None, None, {"confirmed": []}, versions="*")
     assert parks.call("act_on_case", number, "accept")["awaits_applicant"]
     assert "finish_step" not in parks.call("get_case_file", number, **citizen)["actions"]
     assert "approve" not in parks.call("get_case_file", number)["actions"]
     parks.call("act_on_case", number, "finish_step", None, None, None, "*")
-    assert parks.call("act_on_case", number, "approve", None, None, {"confirmed": []})["decision"] == "approved"
+    assert (
+        parks.call("act_on_case", number, "approve", None, None, {"confirmed": []}, versions="*")["decision"]
+        == "approved"
+    )
     # a released client sends no `confirmed`
-    assert parks.call("act_on_case", file("tree"), "accept_and_approve")["decision"] == "approved"
+    assert parks.call("act_on_case", file("tree"), "accept_and_approve", versions="*")["decision"] == "approved"
 
 
 def test_the_command_opens_only_where_an_officer_works(parks, identity_database, tmp_path):

@@ -353,7 +353,7 @@ def test_while_people_file_every_case_keeps_its_version_and_no_answer_is_lost(pa
         case = parks.call("ann", "get_case", number)
         assert (case["item_version"], case["form"]["size"], case["form"]["colour"]) == (version, "large", "黑")
     for action in ("accept", "approve"):
-        parks.call("otto", "act_on_case", min(filed), action)
+        parks.call("otto", "act_on_case", min(filed), action, versions="*")
     parks.page("sue", "withdrawal", do="restore")
     draft = parks.call("bob", "get_draft", begun)["draft"]
     assert (draft["form"], draft["is_withdrawn"]) == (answers, False)

@@ -129,7 +129,7 @@ def test_after_a_review_there_is_a_new_result_to_pass_on(before):
     case = closed_case(papers=before)
     again = act(case, officer, "reopen", at=AT, note="a review", versions="*").case
     assert again.papers == "received"
-    decided = act(again, officer, "approve", at=AT, note=None).case
+    decided = act(again, officer, "approve", at=AT, note=None, versions="*").case
     assert "pass_on" in allowed_actions(officer, decided)
     assert act(decided, officer, "pass_on", at=AT, note=None, versions="*").case.papers == "result-under-way"
 

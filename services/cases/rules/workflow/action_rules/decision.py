@@ -186,6 +186,7 @@ RULES: Final[tuple[Action, ...]] = (
         (events.CaseApproved, events.CaseClosed),
         of_step=True,
         decision="approved",
+        needs_version=True,
         completes_step=True,
         separates_duties=True,
     ),
@@ -196,6 +197,7 @@ RULES: Final[tuple[Action, ...]] = (
         of_step=True,
         needs_note=True,
         decision="refused",
+        needs_version=True,
         separates_duties=True,
     ),
 )

@@ -175,7 +175,7 @@ def test_in_a_case_an_export_and_a_package_only_the_person_and_the_department_re
     page = staff_client(city.replica, "agriculture").get(f"/cases/{number}").text
     assert all(fact in page for fact in ("坐落", HOME, "89.50平方米", "与顾晓岚共同共有"))
 
-    ann.call("act_on_case", number, "not_accept", "材料不符", actor=OFFICER)
+    ann.call("act_on_case", number, "not_accept", "材料不符", actor=OFFICER, versions="*")
     archive = Actor("archive", "archive", department="agriculture", scopes=("cases:archive",))
     for actor in (SUPERVISOR, archive):
         package = ann.call("export_case", number, actor=actor)
@@ -200,7 +200,7 @@ def test_erasing_an_answer_erases_it_in_the_picked_document_too(city):
     pick_first(fetch_list(city, person=ann))
     ann.call("object_to_evidence", {"draft": ann.draft}, "m-0", ["area"])
     number = ann.file()
-    ann.call("act_on_case", number, "not_accept", "材料不符", actor=OFFICER)
+    ann.call("act_on_case", number, "not_accept", "材料不符", actor=OFFICER, versions="*")
     targets = ann.call("get_erasures", number, actor=SUPERVISOR)["targets"]
     erase(ann, number, next(target["key"] for target in targets if target["texts"] == [HOME]), SUPERVISOR)
     package = ann.call("export_case", number, actor=SUPERVISOR)

@@ -65,11 +65,11 @@ def case(cases_database):
 def test_our_pages_approve_only_with_the_photo(case, action):
     command = one_step_decision.decide_at_once if action == "accept_and_approve" else case_actions.act_on_case
     with pytest.raises(InvalidInput) as refused:
-        case.do(command, case.number, action, actor=OFFICER, details={"with_photo": True})
+        case.do(command, case.number, action, actor=OFFICER, details={"with_photo": True}, versions="*")
     assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == [("/documents/photo", "printed")]
     assert case.read_case()["case"]["status"] == "accepted"
     case.take_photo()
-    case.do(command, case.number, action, actor=OFFICER, details={"with_photo": True})
+    case.do(command, case.number, action, actor=OFFICER, details={"with_photo": True}, versions="*")
     assert case.do(results.get_result, case.number, None)["photo"]
 
 
@@ -77,7 +77,7 @@ def test_the_draft_has_the_photo_that_is_printed(case):
     case.take_photo(NOW - timedelta(minutes=5))
     newer = case.take_photo()
     assert case.do(get_result_draft, case.number, actor=OFFICER)["photo"] == newer
-    case.do(case_actions.act_on_case, case.number, "approve", actor=OFFICER, details={"with_photo": True})
+    case.do(case_actions.act_on_case, case.number, "approve", actor=OFFICER, details={"with_photo": True}, versions="*")
     assert case.do(results.get_result, case.number, None)["photo"] == newer
 
 

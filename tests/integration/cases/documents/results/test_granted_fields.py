@@ -238,10 +238,12 @@ def test_a_decision_in_one_go_takes_what_is_granted(office):
     number = office.do(submission.submit_case, filing)["number"]
     decide = {"note": None, "details": {"granted": {}}}
     with pytest.raises(InvalidInput) as refused:
-        office.do(one_step_decision.decide_at_once, number, "accept_and_approve", actor=OFFICER, **decide)
+        office.do(one_step_decision.decide_at_once, number, "accept_and_approve", actor=OFFICER, versions="*", **decide)
     assert [error["pointer"] for error in refused.value.faults] == ["/granted/credit_code"]
     typed = {"granted": {"credit_code": CODE.lower()}}
-    office.do(one_step_decision.decide_at_once, number, "accept_and_approve", actor=OFFICER, details=typed)
+    office.do(
+        one_step_decision.decide_at_once, number, "accept_and_approve", actor=OFFICER, details=typed, versions="*"
+    )
     result = office.read(number)
     assert result["granted"] == {"credit_code": CODE}
     # everybody may know the number of a business, and nothing else of the result

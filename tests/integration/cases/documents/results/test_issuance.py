@@ -115,7 +115,7 @@ def test_of_two_certificates_issued_concurrently_one_is_valid(office):
     with ThreadPoolExecutor(1) as other:
         with office.database.transaction() as session:
             tx = transaction(session, OFFICER, NOW + timedelta(seconds=1))
-            case_actions.act_on_case(tx, first, "approve", note="because")
+            case_actions.act_on_case(tx, first, "approve", note="because", versions="*")
             decided = other.submit(office.act, second, "approve")
             wait_until("the other decision waits", is_waiting)
         decided.result()

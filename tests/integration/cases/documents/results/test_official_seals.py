@@ -107,7 +107,7 @@ class SealDriver(ResultDriver):
         number = self.file(item, **answers)
         # accepted before the city had a seal service, so that the only seal is the result's
         self.act(number, "accept", CLERK)
-        self.within(case_actions.act_on_case, number, "approve", actor=OFFICER, note="because")
+        self.within(case_actions.act_on_case, number, "approve", actor=OFFICER, note="because", versions="*")
         return number
 
     async def handle_call(self, call):
@@ -714,7 +714,7 @@ def test_the_case_file_has_both_forms_and_the_sealed_file_of_a_renewed_result(ci
     corrected = filed | {"current_address": "新街2号"}
     city.act(number, "correct", city.citizen, form=corrected)
     city.act(number, "accept")
-    city.within(case_actions.act_on_case, number, "approve", actor=OFFICER)
+    city.within(case_actions.act_on_case, number, "approve", actor=OFFICER, versions="*")
     unsealed = archive.fetch(number)
     assert ("seal-awaited", f"{number}-1") in unsealed.gaps
     assert "案卷副本" in unsealed.read(f"results/{number}-1-copy.pdf")

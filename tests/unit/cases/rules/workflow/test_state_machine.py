@@ -66,7 +66,7 @@ OF_A_STEP = BY_WHOEVER_HAS_IT - {"resume", "return_to_step"}
 WITH_A_REASON = {"not_accept", "refuse", "suspend", "delegate", "reopen", "transfer", "return_papers", "return_to_step"}
 WITH_A_VERSION = {"return_to_step", "finish_step", "assign", "release", "delegate", "hand_back", "reopen"} | ELSEWHERE
 WITH_A_REASON |= {"take_back"}
-WITH_A_VERSION |= {"take_back"}
+WITH_A_VERSION |= {"take_back", "approve", "refuse", "not_accept"}
 OF_TIME = {"case.due-soon", "case.overdue", "case.escalated", "case.lapsed"}
 
 CHINA = timezone(timedelta(hours=8))
