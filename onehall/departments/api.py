@@ -1066,6 +1066,8 @@ class File(TypedDict):
     """true for the ID document of another member of the company. It has no name, and does not open"""
     is_reused: NotRequired[bool | None]
     """true for the copy of a file from an earlier case"""
+    is_rejected: NotRequired[bool | None]
+    """true if staff have asked for its document again. The file stays in the case, but counts against no limit"""
     created_at: str
     expires_at: str | None
 

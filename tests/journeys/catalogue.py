@@ -138,7 +138,8 @@ def _sign_permit(code: str, edition: int) -> dict[str, Any]:
     # It may be renewed for longer than it is valid, and so at once.
     validity = {"valid_months": 1, "renewable_days_before_end": 60}
     result = {"name": "招牌许可证", "form": "certificate", "electronic": True, **validity}
-    documents = {ID_CARD: {"name": "身份证", "proofs": ["resident-identity-card"]}}
+    # With room for one file, a correction has to replace the first.
+    documents = {ID_CARD: {"name": "身份证", "proofs": ["resident-identity-card"], "files": 1}}
     return _permit(
         code,
         "户外招牌设置许可",

@@ -204,6 +204,7 @@ class Pages(Channel):
 
     def attach(self, browser: Browser, page: Page, document: str, upload: Upload) -> dict[str, Upload]:
         """Return the files that are sent with the form."""
+        _search(f'name="_file.{document}"', page)
         return {f"_file.{document}": upload}
 
     def answer(self, journey: Journey, agent: Agent) -> None:

@@ -30,12 +30,14 @@ class AttachmentView(TypedDict):
     """true for the ID document of another member of the company. It has no name, and does not open"""
     is_reused: NotRequired[bool]
     """true for the copy of a file from an earlier case"""
+    is_rejected: NotRequired[bool]
+    """true if staff have asked for its document again. The file stays in the case, but counts against no limit"""
     created_at: Annotated[str, datetime]
     expires_at: Annotated[str, datetime] | None
 
 
 class DocumentView(TypedDict):
-    """A document that an item asks for, with its files. `most` is their maximum number."""
+    """A document that an item asks for, with its files. `most` is their maximum number, without rejected ones."""
 
     code: str
     types: list[str]

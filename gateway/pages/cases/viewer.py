@@ -36,6 +36,10 @@ class Sheet:
     is_corrected: bool = False
     is_printed: bool = False
 
+    @property
+    def is_rejected(self) -> bool:
+        return self.file is not None and bool(self.file.get("is_rejected"))
+
 
 @dataclass(frozen=True, slots=True)
 class Viewer:
@@ -86,7 +90,7 @@ def _list_files(document: dict[str, Any], requested_at: datetime | None, photo: 
             title = f"{title} ({number})"
         is_new = requested_at is not None and datetime.fromisoformat(file["created_at"]) > requested_at
         sheets.append(Sheet(file["id"], title, document, file, is_corrected=is_new, is_printed=file["id"] == photo))
-    return sorted(sheets, key=lambda sheet: not sheet.is_corrected)
+    return sorted(sheets, key=lambda sheet: (sheet.is_rejected, not sheet.is_corrected))
 
 
 def add_views(document: dict[str, Any], correction: Correction | None) -> dict[str, Any]:

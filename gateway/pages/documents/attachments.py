@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import datetime
 from types import MappingProxyType
 from typing import Any, Final
@@ -116,7 +116,8 @@ def described(
                 "absence": found.get("absent", {}).get(code, ""),
                 "max_absence": MAX_ABSENCE_REASON,
                 "is_seen": code in found["seen"],
-                "is_handed_in": any(each["status"] in HANDED_IN for each in files),
+                "is_handed_in": count_handed_in(files) > 0,
+                "is_full": count_handed_in(files) >= by_code[code]["most"],
                 "files": [describe_file(each, page) for each in files],
                 "takes": _accepted_files_text(by_code[code], page.translate),
                 "is_picture": takes_pictures(by_code[code]["types"]),
@@ -129,6 +130,11 @@ def described(
             }
         )
     return shown
+
+
+def count_handed_in(files: Iterable[Mapping[str, Any]]) -> int:
+    """Return how many of a document's files are complete, and were not rejected by staff."""
+    return sum(file["status"] in HANDED_IN and not file.get("is_rejected") for file in files)
 
 
 def list_unused_wholes(item: Mapping[str, Any], found: DocumentsView) -> set[str]:
@@ -323,7 +329,7 @@ def _is_copy(there: dict[str, Any], file: dict[str, Any]) -> bool:
     a copy that is still being made. The button for copying is only shown while the document has no file, so it must
     have been pressed twice."""
     is_same = (there["name"], there["length"]) == (file["name"], file["length"])
-    return there["status"] in HANDED_IN or (is_same and there["status"] == "uploading")
+    return count_handed_in([there]) > 0 or (is_same and there["status"] == "uploading")
 
 
 def are_refused(page: Page) -> bool:

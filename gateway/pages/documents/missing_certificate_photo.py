@@ -40,7 +40,8 @@ def missing_in(file: CaseFile, translate: Catalogue) -> MissingPhoto | None:
     """Return the photo that an open case lacks, or `None`."""
     code = printed_in(file["item"])
     files = [each for document in file["documents"]["asked"] if document["code"] == code for each in document["files"]]
-    has_picture = any(each["status"] == "clean" and each["media_type"] in _PICTURES for each in files)
+    usable = [each for each in files if each["status"] == "clean" and not each.get("is_rejected")]
+    has_picture = any(each["media_type"] in _PICTURES for each in usable)
     if not code or file["case"]["decision"] or has_picture:
         return None
     names = {each.get("code"): translate.pick(each["name"]) for each in file["item"]["documents"]}

@@ -17,7 +17,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.http.lazy_routes import Router
-from gateway.pages.documents.attachments import HANDED_IN, PORTRAIT, described, document_names
+from gateway.pages.documents.attachments import PORTRAIT, count_handed_in, described, document_names
 from gateway.pages.documents.correction_documents import views_of
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
@@ -129,7 +129,7 @@ async def _documents_fragment(
         {
             "code": each["code"],
             "name": names.get(each["code"]) or names.get(each["code"].partition("--")[0], each["code"]),
-            "count": (count := sum(file["status"] in HANDED_IN for file in each["files"])),
+            "count": (count := count_handed_in(each["files"])),
             "is_full": count >= each["most"],
             "fault": errors.get(each["code"], ""),
             "is_portrait": each["code"] in portraits,

@@ -109,7 +109,8 @@ def _require_quota(
     files already, and has `unfiled` bytes in drafts."""
     if upload_target.draft and not store.hold_draft(tx.session, upload_target.draft):
         raise NotFound("draft", upload_target.draft)
-    domain.require_quota(document_rules, list_existing(tx, upload_target), size)
+    is_correction = upload_target.answers is not None
+    domain.require_quota(document_rules, list_existing(tx, upload_target), size, is_correction=is_correction)
     quota_factor = draft_access.quota_factor_of(upload_target.applicant)
     if uploading >= domain.MAX_CONCURRENT_UPLOADS * quota_factor:
         raise TooManyUploads(domain.MAX_CONCURRENT_UPLOADS * quota_factor)

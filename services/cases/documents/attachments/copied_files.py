@@ -28,13 +28,12 @@ def list_copyable(tx: Transaction, number: str, item: ServiceItem, answers: Mapp
     applicable = [asked.described for asked in item.form.documents_for(answers) if not asked.document.is_filled_online]
     names = {document["code"]: document["name"] for document in applicable}
     documents = domain.documents_of(item.description | {"documents": applicable})
-    rejected = store.list_rejected(tx.session, number)
     copies = []
     for file in store.list_of_case(tx.session, tx.ciphers.files, number):
         rules = documents.get(file.document)
         if rules is None or rules.source != "applicant" or file.status != domain.CLEAN or file.added_by:
             continue
-        if file.id not in rejected and private_files.may_reuse(tx.actor, file):
+        if not file.is_rejected and private_files.may_reuse(tx.actor, file):
             copies.append(FileToCopy(file, rules, names[file.document]))
     order = list(names)
     return sorted(copies, key=lambda copy: order.index(copy.file.document))

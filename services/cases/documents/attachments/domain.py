@@ -99,6 +99,9 @@ class Attachment:
     be an officer.
 
     `uploaded_by` is the member who has handed in a company's file. If it `is_private`, it shows their ID document.
+
+    `rejected_at` is when staff asked for the document again. The file then stays in the case, but counts against no
+    limit. The history decides this, so it is not stored.
     """
 
     id: str
@@ -123,10 +126,20 @@ class Attachment:
     uploaded_by: str | None = None
     is_private: bool = False
     is_reused: bool = False
+    rejected_at: datetime | None = None
 
     def is_withheld_from(self, member: str | None) -> bool:
         """`member` is None for staff, and for everybody else who does not act for a company."""
         return self.is_private and member not in (None, self.uploaded_by)
+
+    @property
+    def is_rejected(self) -> bool:
+        return self.rejected_at is not None
+
+    @property
+    def is_counted(self) -> bool:
+        """Whether the file counts against the applicant's limits."""
+        return self.status in COUNTED and not (self.is_result or self.is_set_aside or self.is_rejected)
 
     @property
     def is_result(self) -> bool:
@@ -242,16 +255,28 @@ def declarable(item: Mapping[str, Any]) -> list[str]:
     return [each["code"] for each in item.get("documents", ()) if each.get("may_be_declared")]
 
 
-def require_quota(document: Document, existing: Iterable[Attachment], length: int) -> None:
-    """Raise `InvalidInput` if the file exceeds the limits of its document, its draft or its case."""
+def require_room(document: Document, existing: Iterable[Attachment]) -> None:
+    """Raise `InvalidInput` if the document has as many files as it may have."""
+    if sum(file.is_counted and file.document == document.code for file in existing) >= document.max_files:
+        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.max_files}])
+
+
+def require_quota(
+    document: Document, existing: Sequence[Attachment], length: int, *, is_correction: bool = False
+) -> None:
+    """Raise `InvalidInput` if the file exceeds the limits of its document, its draft or its case.
+
+    A correction has the limits of a case to itself, so that a full case can still get what staff have requested.
+    """
     if not 0 < length <= MAX_SENT:
         raise InvalidInput([{"pointer": "/file", "rule": "file", "value": "empty" if length == 0 else "too-large"}])
     if document is RESULT_RULES:
         # it replaces the one before it, and is outside the applicant's quota
         return
-    counted = [each for each in existing if each.status in COUNTED and not (each.is_result or each.is_set_aside)]
-    if sum(each.document == document.code for each in counted) >= document.max_files:
-        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.max_files}])
+    require_room(document, existing)
+    counted = [file for file in existing if file.is_counted]
+    if is_correction:
+        counted = [file for file in counted if file.is_unsent]
     # the application, the steps and the answers to questions have a quota each, so that none can use up another's
     kind = document.code.startswith(STEP_PREFIX), document is ANSWER_RULES
     counted = [each for each in counted if (each.is_of_step, each.is_answer_photo) == kind]

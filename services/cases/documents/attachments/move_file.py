@@ -58,7 +58,7 @@ def move_attachment(tx: Transaction, attachment_id: str, document: str, outcome:
         file = require(tx, attachment_id)
     store.lock_and_get_usage(tx.session, file.applicant)
     move = _require_movable(tx, file, document)
-    moved = replace(as_checked(move.file, outcome), document=document)
+    moved = replace(as_checked(move.file, outcome), document=document, rejected_at=None)
     if file.document == document or moved.status != domain.CLEAN:
         return attachment_view(file)
     store.move(tx.session, moved, tx.now)
@@ -82,7 +82,7 @@ def _require_movable(tx: Transaction, file: Attachment, document: str) -> _Move:
         raise ActionNotAllowed(MOVE, file.status)
     document_rules = require_document(tx, upload_target, document)
     others = [each for each in list_existing(tx, upload_target) if each.id != file.id]
-    domain.require_quota(document_rules, others, file.length)
+    domain.require_room(document_rules, others)
     if file.uploaded_by is not None:
         is_private = private_files.is_private_document(tx, upload_target, document)
         file = replace(file, is_private=is_private)

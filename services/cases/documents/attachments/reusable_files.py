@@ -54,7 +54,7 @@ def list_reusable(tx: Transaction, upload_target: UploadTarget, subject: Subject
     scope = Scope(upload_target.applicant, tx.actor.mandate)
     earlier_files = store.list_filed(tx.session, tx.ciphers.files, scope, tx.now - MAX_AGE)
     # another case may have a copy of a rejected file
-    rejected = {earlier.file.sha256 for earlier in earlier_files if earlier.is_rejected}
+    rejected = {earlier.file.sha256 for earlier in earlier_files if earlier.file.is_rejected}
     for earlier in earlier_files:
         file = earlier.file
         if file.number == upload_target.number or earlier.was_refused:

@@ -23,6 +23,7 @@ from services.cases.documents.attachments import domain
 from services.cases.documents.attachments.domain import Attachment
 
 _NAMES = tuple(each.name for each in fields(Attachment))
+_STORED = tuple(name for name in _NAMES if name != "rejected_at")
 # the events that hand in what was uploaded before them: an answer, or a new beginning, after which nobody waits for one
 _HANDS_IN = "('case.corrected', 'case.supplied', 'case.reopened')"
 
@@ -44,6 +45,23 @@ def document_in(file: str, number: str) -> str:
     return f"CASE WHEN {file}.joint IS NULL THEN {file}.document ELSE code_in_part({number}, {file}.document) END"
 
 
+def rejected_at(file: str) -> str:
+    """Return in SQL when staff first asked for a file's document after they could read the file, or NULL.
+
+    A file that has passed its check has a media type, and `expires_at` is then the time of that check. A file of a
+    joint case is read in each of its parts.
+    """
+    return f"""(
+        SELECT min(entry.at) FROM case_history AS entry
+        WHERE {file}.media_type IS NOT NULL
+            AND entry.number = ANY (ARRAY(SELECT number FROM joint_parts WHERE joint = {file}.joint) || {file}.number)
+            AND entry.at >= {file}.expires_at
+            AND (entry.number <> {file}.number OR entry.sequence > coalesce({file}.answers, 0))
+            AND entry.details ? 'missing' AND entry.details -> 'missing'
+                @> jsonb_build_array(jsonb_build_object('document', {document_in(file, "entry.number")}))
+    )"""  # noqa: S608 - of constants
+
+
 def _columns_in(number: str) -> str:
     read = _READ | {"document": f"{document_in('attachments', number)} AS document"}
     return ", ".join(read.get(name, name) for name in _NAMES)
@@ -54,6 +72,7 @@ _READ = {
     "draft": "CAST(draft AS text) AS draft",
     "sha256": "encode(sha256, 'hex') AS sha256",
     "answers": f"CASE WHEN {is_unsent('attachments')} THEN answers END AS answers",
+    "rejected_at": f"{rejected_at('attachments')} AS rejected_at",
 }
 _WRITTEN = {
     "id": "CAST(:id AS uuid)",
@@ -86,17 +105,6 @@ _LIST_OF_JOINT = text(
     " WHERE (joint = :joint OR number IN (SELECT number FROM joint_parts WHERE joint = :joint))"
     " AND status <> 'abandoned' ORDER BY created_at, id"
 )
-# staff have asked for its document after they could read it; a file of a joint case is read in each of its parts
-_IS_REJECTED = f"""EXISTS (
-    SELECT FROM case_history AS entry
-    WHERE entry.number IN (
-        SELECT attachments.number UNION ALL SELECT number FROM joint_parts WHERE joint = attachments.joint
-    ) AND entry.at >= attachments.expires_at
-        AND (entry.number <> attachments.number OR entry.sequence > coalesce(attachments.answers, 0))
-        AND entry.details -> 'missing'
-            @> jsonb_build_array(jsonb_build_object('document', {document_in("attachments", "entry.number")}))
-)"""  # noqa: S608
-_REJECTED = text(f"SELECT CAST(id AS text) FROM attachments WHERE {_OF_CASE} AND {_IS_REJECTED}")  # noqa: S608
 # the newest cases first, each with its files in order; a file of a joint case is found through the part it is saved
 # with
 _FILED = text(
@@ -110,8 +118,7 @@ _FILED = text(
         FROM cases WHERE {in_scope()} AND (status <> 'withdrawn' OR asked_at IS NOT NULL)
         ORDER BY number DESC LIMIT :most
     )
-    SELECT item, item_version, form, for_whom, differing, was_refused, {_IS_REJECTED} AS is_rejected,
-        {_columns_in("filed")}
+    SELECT item, item_version, form, for_whom, differing, was_refused, {_columns_in("filed")}
     FROM filed JOIN attachments ON number = filed
     WHERE applicant = :applicant AND status = 'clean' AND created_at >= :since
     ORDER BY filed DESC, created_at, attachments.id
@@ -119,7 +126,6 @@ _FILED = text(
 )
 _DOCUMENTS = f"SELECT DISTINCT {document_in('attachments', ':number')} FROM attachments WHERE {_OF_CASE}"  # noqa: S608
 _DOCUMENTS_WITH_STATUS = text(f"{_DOCUMENTS} AND status = ANY(:statuses)")
-_DOCUMENTS_WITH_TYPE = text(f"{_DOCUMENTS} AND status = 'clean' AND media_type = ANY(:media_types)")
 # once a file is clean, `expires_at` is the time of its check; nobody could read the file before that time
 _RECEIVED_SINCE = text(f"{_DOCUMENTS} AND (status = 'received' OR (status = 'clean' AND expires_at >= :since))")
 _HAS_UNSENT = text(
@@ -153,8 +159,8 @@ _HOLD_DRAFT_OF = text(
 )
 _INSERT = text(
     f"""
-    INSERT INTO attachments ({", ".join(_NAMES)}, metadata, sent_with)
-    VALUES ({", ".join(_WRITTEN.get(name, f":{name}") for name in _NAMES)}, :metadata, :sent_with)
+    INSERT INTO attachments ({", ".join(_STORED)}, metadata, sent_with)
+    VALUES ({", ".join(_WRITTEN.get(name, f":{name}") for name in _STORED)}, :metadata, :sent_with)
     """  # noqa: S608
 )
 _SENT_WITH = (
@@ -322,13 +328,7 @@ class FiledFile(NamedTuple):
     for_whom: bytes | None
     differing: list[str] | None
     was_refused: bool
-    is_rejected: bool
     file: Attachment
-
-
-def list_rejected(session: Session, number: str) -> set[str]:
-    """Return the ids of a case's files for whose documents staff have asked again."""
-    return set(session.execute(_REJECTED, {"number": number}).scalars())
 
 
 def list_filed(session: Session, cipher: DataCipher, scope: Scope, since: datetime) -> list[FiledFile]:
@@ -343,7 +343,6 @@ def list_filed(session: Session, cipher: DataCipher, scope: Scope, since: dateti
             row.for_whom,
             row.differing,
             row.was_refused,
-            row.is_rejected,
             _from_row(row, cipher),
         )
         for row in rows
@@ -365,11 +364,6 @@ def list_handed_in(session: Session, number: str) -> set[str]:
 def list_checked(session: Session, number: str) -> set[str]:
     """Return the codes of documents for which the case has a clean file. Unchecked files may still be refused."""
     return set(session.execute(_DOCUMENTS_WITH_STATUS, {"number": number, "statuses": [domain.CLEAN]}).scalars())
-
-
-def list_checked_of_type(session: Session, number: str, media_types: Sequence[str]) -> set[str]:
-    """Return the codes of documents for which the case has a clean file of one of these types."""
-    return set(session.execute(_DOCUMENTS_WITH_TYPE, {"number": number, "media_types": list(media_types)}).scalars())
 
 
 def list_handed_in_since(session: Session, number: str, since: datetime) -> set[str]:
@@ -593,7 +587,7 @@ def forget(session: Session, ids: Sequence[str]) -> None:
 
 
 def _values(attachment: Attachment) -> dict[str, Any]:
-    return {name: getattr(attachment, name) for name in _NAMES} | {"parts": json.dumps(attachment.parts)}
+    return {name: getattr(attachment, name) for name in _STORED} | {"parts": json.dumps(attachment.parts)}
 
 
 def _from_row(row: Row[Any], cipher: DataCipher) -> Attachment:

@@ -12,7 +12,7 @@ from services.cases.documents.attachments.domain import Attachment, Document
 
 
 def attachment_view(attachment: Attachment) -> AttachmentView:
-    return {
+    view: AttachmentView = {
         "id": attachment.id,
         "document": attachment.document,
         "name": attachment.name,
@@ -27,6 +27,9 @@ def attachment_view(attachment: Attachment) -> AttachmentView:
         "created_at": time_view(attachment.created_at),
         "expires_at": time_view(attachment.expires_at) if attachment.status == domain.UPLOADING else None,
     }
+    if attachment.is_rejected:
+        view["is_rejected"] = True
+    return view
 
 
 def listed_view(attachment: Attachment, member: str | None) -> AttachmentView:

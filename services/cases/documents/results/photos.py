@@ -4,7 +4,7 @@ taken."""
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Final
 
 from sqlalchemy import text
@@ -36,6 +36,7 @@ _STATES: Final = text(
         SELECT FROM attachments AS file WHERE (file.number = cases.number OR file.joint = cases.joint)
             AND {store.document_in("file", "cases.number")} = printed.document
             AND file.status = '{files.CLEAN}' AND file.media_type = ANY(:pictures) AND NOT {store.is_unsent("file")}
+            AND {store.rejected_at("file")} IS NULL
     ) THEN '{ARRIVED}' WHEN EXISTS (
         SELECT FROM case_history WHERE case_history.number = cases.number AND event = '{CasePhotoRequested.type}'
     ) THEN '{REQUESTED}' ELSE '{MISSING}' END AS state
@@ -76,8 +77,13 @@ def photo_errors(tx: Transaction, case: Case, item: ServiceItem) -> list[Fault]:
 
 
 def _has_picture(tx: Transaction, case: Case, document: str) -> bool:
-    """An API client may have handed in another type of file (`attachments.chosen_photos`)."""
-    return document in store.list_checked_of_type(tx.session, case.number, _MEDIA_TYPES)
+    handed_in = store.list_of_case(tx.session, tx.ciphers.files, case.number)
+    return any(file.document == document and _is_printable(file) for file in handed_in)
+
+
+def _is_printable(file: Attachment) -> bool:
+    """An applicant can still delete an unsent file, which may belong to a correction of another part."""
+    return file.status == files.CLEAN and file.media_type in _MEDIA_TYPES and not (file.is_rejected or file.is_unsent)
 
 
 def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None:
@@ -117,6 +123,11 @@ def photo_of(tx: Transaction, result: Result, item: ServiceItem) -> Attachment |
     return photo
 
 
+def _was_rejected(photo: Attachment, result: Result) -> bool:
+    """A later request, in a reopened case or in another part of a joint case, does not change a certificate."""
+    return photo.rejected_at is not None and photo.rejected_at <= result.issued_at
+
+
 def _has_erased_newer(tx: Transaction, result: Result, photo: Attachment) -> bool:
     """An older picture must not take the place of the one that was printed and then erased."""
     values = {"number": result.number, "document": photo.document, "since": photo.created_at, "until": result.issued_at}
@@ -128,8 +139,8 @@ def find_draft_photo(handed_in: Sequence[Attachment], result: Result, item: Serv
     document = _find_document(result, item)
     if document is None:
         return None
-    photo = _choose_photo(handed_in, document, result)
-    return photo.id if photo and photo.status == files.CLEAN else None
+    photo = _choose_photo([file for file in handed_in if _is_printable(file)], document, result)
+    return photo.id if photo else None
 
 
 def prevent_replacement(tx: Transaction, handed_in: Sequence[Attachment], approved_id: str) -> None:
@@ -162,6 +173,7 @@ def _find_document(result: Result, item: ServiceItem) -> str | None:
 
 
 def _choose_photo(handed_in: Sequence[Attachment], document: str, result: Result) -> Attachment | None:
+    """A rejected picture allows no approval. It still ranks, because a stored certificate may have no other."""
     pictures = [
         each
         for each in handed_in
@@ -171,7 +183,12 @@ def _choose_photo(handed_in: Sequence[Attachment], document: str, result: Result
         and each.media_type in _MEDIA_TYPES
         and each.created_at <= result.issued_at
     ]
-    return max(pictures, key=lambda each: (each.status == files.CLEAN, each.created_at), default=None)
+
+    def rank(picture: Attachment) -> tuple[bool, bool, bool, datetime]:
+        is_clean = picture.status == files.CLEAN
+        return not picture.is_unsent, not _was_rejected(picture, result), is_clean, picture.created_at
+
+    return max(pictures, key=rank, default=None)
 
 
 def shown_photo(tx: Transaction, result: Result, item: ServiceItem) -> str | None:

@@ -59,6 +59,14 @@ def test_ticket_expires_with_the_kiosk_session(address: str) -> None:
     assert gateway.post("/bring/papers", data={"ticket": ticket}).status_code == 401
 
 
+@pytest.mark.parametrize("is_rejected", [False, True])
+def test_a_rejected_picture_leaves_room_for_a_new_one(is_rejected: bool) -> None:
+    full = documents_of({"code": "photo", "types": ["jpeg"], "most": 1, "files": [FILE | {"is_rejected": is_rejected}]})
+    _, gateway, ticket = phone(**{"cases.get_draft": {"item": PERMIT, "documents": full}})
+    page = gateway.post("/bring/papers", data={"ticket": ticket}).text
+    assert ('type="file"' in page) is is_rejected
+
+
 @pytest.mark.parametrize("ticket", ["", "x", "s-1", "A" * 300])
 def test_invalid_ticket_returns_401(ticket: str) -> None:
     rpc, gateway, _ = phone()
