@@ -33,7 +33,6 @@ x-required-settings: |
   ONEHALL_NOTIFY_CLIENT_SECRET=${ONEHALL_NOTIFY_CLIENT_SECRET:?set it in .env}
   ONEHALL_SMTP_HOST=${ONEHALL_SMTP_HOST:?set it in .env}
   ONEHALL_SMTP_PORT=${ONEHALL_SMTP_PORT:?set it in .env}
-  ONEHALL_SMTP_STARTTLS=${ONEHALL_SMTP_STARTTLS:?set it in .env}
   ONEHALL_MAIL_FROM=${ONEHALL_MAIL_FROM:?set it in .env}
 
 x-process: &process

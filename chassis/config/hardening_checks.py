@@ -38,7 +38,12 @@ _COMPOSE_HOSTS = ("postgres", "rabbitmq", "mail-sink", "prometheus")
 
 _FILES = "ONEHALL_FILES_SECRET"
 _SMTPS = "465"
-_MAIL = {"SMTP": ("ONEHALL_SMTP_TLS", "ONEHALL_SMTP_STARTTLS"), "SMPP": ("ONEHALL_SMPP_TLS",)}
+_STARTTLS = "ONEHALL_SMTP_STARTTLS"
+_TLS_SWITCHES = {
+    "ONEHALL_SMTP_HOST": _STARTTLS,
+    "ONEHALL_SMPP_HOST": "ONEHALL_SMPP_TLS",
+    "ONEHALL_IMAP_HOST": "ONEHALL_IMAP_TLS",
+}
 _WEBHOOKS = "ONEHALL_WEBHOOK_PRIVATE_ADDRESSES"
 _MIN_PREFIX_LENGTH = {4: 8, 6: 16}
 """The shortest prefix of a network that can belong to one organisation, by the version of IP."""
@@ -106,18 +111,18 @@ def _unencrypted(settings: Environment) -> Iterator[str]:
 
 
 def _unencrypted_messaging(settings: Environment) -> Iterator[str]:
-    """Find connections to mail servers and text message servers that are not encrypted. Their encryption is switched on
-    by a setting of its own, and not by a URL."""
-    for protocol, switches in _MAIL.items():
-        is_encrypted, blamed = any(_is_on(settings.get(switch)) for switch in switches), switches[-1]
-        if protocol == "SMTP" and settings.get("ONEHALL_SMTP_PORT") == _SMTPS:
-            # this port is encrypted unless the setting says no
-            is_encrypted, blamed = is_encrypted or switches[0] not in settings, switches[0]
-        if _is_reached_by_network(settings.get(f"ONEHALL_{protocol}_HOST"), settings) and not is_encrypted:
-            yield blamed
-    is_encrypted = _is_on(settings.get("ONEHALL_IMAP_TLS", "true"))
-    if _is_reached_by_network(settings.get("ONEHALL_IMAP_HOST"), settings) and not is_encrypted:
-        yield "ONEHALL_IMAP_TLS"
+    """Find the settings that switch off the encryption for a mail server or an SMSC on another machine."""
+    for host, switch in _TLS_SWITCHES.items():
+        if _is_on(settings.get(switch, "true")) or not _is_reached_by_network(settings.get(host), settings):
+            continue
+        if switch != _STARTTLS or not _has_implicit_smtp_tls(settings):
+            yield switch
+
+
+def _has_implicit_smtp_tls(settings: Environment) -> bool:
+    if "ONEHALL_SMTP_TLS" in settings:
+        return _is_on(settings["ONEHALL_SMTP_TLS"])
+    return settings.get("ONEHALL_SMTP_PORT") == _SMTPS
 
 
 def _bucket_in(options: str) -> str:

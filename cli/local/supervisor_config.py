@@ -152,8 +152,6 @@ def _servers(state: State, ports: Mapping[str, int], given: Mapping[str, str], *
         alert_settings = {"ONEHALL_ALERTS_TO": monitoring.TO} | {
             name: given[name] for name in _ALERT_SETTINGS if name in given
         }
-        if uses_private_smtp(given):
-            alert_settings["ONEHALL_SMTP_STARTTLS"] = "false"
         alertmanager = monitoring.alertmanager_command(state, ports["alertmanager"])
         yield server(
             "alertmanager", STAND_INS, alertmanager, environment=alert_settings, needs=_MAIL_SERVER, ready="/-/ready"
@@ -165,7 +163,7 @@ def _servers(state: State, ports: Mapping[str, int], given: Mapping[str, str], *
 
 _ALERT_SETTINGS = ("ONEHALL_ALERTS_TO", "ONEHALL_ALERTS_URL", "ONEHALL_ALERTS_HEARTBEAT_URL")
 _MAIL_SERVER = frozenset(
-    ("ONEHALL_MAIL_FROM", *(f"ONEHALL_SMTP_{name}" for name in ("HOST", "PORT", "STARTTLS", "USER", "PASSWORD")))
+    ("ONEHALL_MAIL_FROM", *(f"ONEHALL_SMTP_{name}" for name in ("HOST", "PORT", "STARTTLS", "TLS", "USER", "PASSWORD")))
 )
 """The settings for sending mail that Alertmanager needs. `sender-notify`, which sends emails to people, has them,
 too."""

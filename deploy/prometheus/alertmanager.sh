@@ -16,6 +16,16 @@ file=$folder/alertmanager.yml
 # one line of YAML, whatever is in the value
 line() { printf "%s'%s'\n" "$1" "$(printf %s "$2" | sed "s/'/''/g")"; }
 
+# the rule of chassis/net/tls_default.py
+is_tls_default() {
+	case $ONEHALL_SMTP_HOST in
+	localhost | ::1 | mail-sink) echo false ;;
+	*[!0-9.]*) echo true ;;
+	127.*) echo false ;;
+	*) echo true ;;
+	esac
+}
+
 # Alertmanager asks for STARTTLS even where TLS has begun already, so it may not require it there. It begins with TLS by
 # itself on port 465 only; before version 0.31 it does not know the setting for other ports
 encryption() {
@@ -25,7 +35,7 @@ encryption() {
 	if [ "${ONEHALL_SMTP_TLS:-}" = true ] || { [ "$ONEHALL_SMTP_PORT" = 465 ] && [ -z "${ONEHALL_SMTP_TLS:-}" ]; }; then
 		echo '        require_tls: false'
 	else
-		echo "        require_tls: ${ONEHALL_SMTP_STARTTLS:-true}"
+		echo "        require_tls: ${ONEHALL_SMTP_STARTTLS:-$(is_tls_default)}"
 	fi
 }
 

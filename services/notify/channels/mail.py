@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import smtplib
 import ssl
 import time
@@ -13,12 +14,15 @@ from typing import Self
 from pydantic import Field, SecretStr, model_validator
 
 from chassis.config.settings import ProcessSettings
+from chassis.net.tls_default import is_tls_default
 from onehall.contracts.certificates import system_authorities
 from services.notify.channels.base import Interrupted, Message, NotSent, Refused, Unanswered, Unavailable
 from services.notify.channels.bounce_address import bounce_address
 from services.notify.channels.mail_mime import address_of, compose
 from services.notify.channels.smtp_connection import RESPONSE_SECONDS, SmtpConnection, TlsSmtpConnection
 from services.notify.channels.smtp_errors import classify_recipient_refusal, classify_response, classify_sender_refusal
+
+log = logging.getLogger(__name__)
 
 _UNCHECKED_SECONDS = 2.0
 """How long a connection may be idle and still be used without a check. After a longer time, it is tried first, because
@@ -39,8 +43,12 @@ class MailSettings(ProcessSettings):
     smtp_port: int = Field(default=25, ge=1, le=65535, description="the mail server's port")
     smtp_user: str = Field(default="", description="the user name, if the mail server requires a login")
     smtp_password: SecretStr = Field(default=SecretStr(""), description="the password of `ONEHALL_SMTP_USER`")
-    smtp_starttls: bool = Field(
-        default=False, description="`true`: encrypt by STARTTLS, as on port 587, and check the server's certificate"
+    smtp_starttls: bool | None = Field(
+        default=None,
+        description=(
+            "`false`: send the password and emails without encryption. If it is not set, STARTTLS and a valid "
+            "certificate are required, except with implicit TLS, on loopback and for Compose's `mail-sink`"
+        ),
     )
     smtp_tls: bool | None = Field(
         default=None,
@@ -79,6 +87,13 @@ class MailSettings(ProcessSettings):
         """Whether a connection uses TLS from its first byte on, instead of switching to it later (RFC 8314, section
         3.3)."""
         return self.smtp_port == _TLS_PORT if self.smtp_tls is None else self.smtp_tls
+
+    @property
+    def requires_starttls(self) -> bool:
+        """Whether a connection that begins without TLS must switch to it."""
+        if self.smtp_starttls is None:
+            return is_tls_default(self.smtp_host)
+        return self.smtp_starttls
 
 
 class Mail:
@@ -183,8 +198,8 @@ class Mail:
                 )
             else:
                 smtp = SmtpConnection(settings.smtp_host, settings.smtp_port, timeout=RESPONSE_SECONDS)
-                if settings.smtp_starttls:
-                    smtp.starttls(context=self._tls)
+                if settings.requires_starttls:
+                    self._start_tls(smtp)
             if settings.smtp_user:
                 smtp.login(settings.smtp_user, settings.smtp_password.get_secret_value())
         except (smtplib.SMTPException, OSError) as error:
@@ -192,6 +207,13 @@ class Mail:
                 smtp.close()
             raise Unavailable(type(error).__name__) from error
         return smtp
+
+    def _start_tls(self, smtp: SmtpConnection) -> None:
+        try:
+            smtp.starttls(context=self._tls)
+        except smtplib.SMTPNotSupportedError:
+            log.warning("the mail server offers no STARTTLS: enable it there, or set ONEHALL_SMTP_STARTTLS=false")
+            raise
 
     @cached_property
     def _tls(self) -> ssl.SSLContext:

@@ -16,6 +16,7 @@ import smpp34
 from pydantic import Field, SecretStr
 
 from chassis.config.settings import ProcessSettings
+from chassis.net.tls_default import is_tls_default
 from services.notify.channels import smpp_receipts
 from services.notify.channels.base import Message, NotSent, Receipt, Refused, Unanswered, Unavailable, Unexplained
 from services.notify.channels.smpp_receipt_matching import ReceiptMatcher
@@ -34,7 +35,13 @@ class SmppSettings(ProcessSettings):
         ),
     )
     smpp_port: int = Field(default=2775, ge=1, le=65535, description="the SMSC's port")
-    smpp_tls: bool = Field(default=False, description="`true`: encrypt, and check the SMSC's certificate")
+    smpp_tls: bool | None = Field(
+        default=None,
+        description=(
+            "`false`: send the password and text messages without encryption. If it is not set, TLS and a valid "
+            "certificate are required, except on loopback"
+        ),
+    )
     smpp_system_id: str = Field(default="", max_length=15, description="the account at the SMSC")
     smpp_password: SecretStr = Field(default=SecretStr(""), description="the password of `ONEHALL_SMPP_SYSTEM_ID`")
     smpp_system_type: str = Field(default="", max_length=12, description="the system type, if the SMSC requires one")
@@ -60,6 +67,12 @@ class SmppSettings(ProcessSettings):
     smpp_a_minute: int | None = Field(
         default=None, ge=1, description="how many messages the SMSC accepts in a minute; a long message counts once"
     )
+
+    @property
+    def requires_tls(self) -> bool:
+        if self.smpp_tls is None:
+            return is_tls_default(self.smpp_host)
+        return self.smpp_tls
 
 
 _CONNECT_MILLISECONDS = 5_000
@@ -188,7 +201,7 @@ class Smpp:
             settings.smpp_system_id,
             settings.smpp_password.get_secret_value(),
             system_type=settings.smpp_system_type,
-            tls=settings.smpp_tls,
+            tls=settings.requires_tls,
             window_size=settings.smpp_window,
             connect_timeout_ms=_CONNECT_MILLISECONDS,
         )

@@ -57,7 +57,7 @@ def post() -> Post:
 def alertmanager(post: Post, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
     """Start Alertmanager, and yield its URL."""
     mail = Controller(post, hostname="127.0.0.1", port=free_port())
-    with running_alertmanager(post, mail, monkeypatch, ONEHALL_SMTP_STARTTLS="false") as url:
+    with running_alertmanager(post, mail, monkeypatch) as url:
         yield url
 
 
@@ -166,7 +166,7 @@ def test_the_heartbeat_reaches_only_its_monitor_also_through_a_proxy(
         "ONEHALL_ALERTS_HEARTBEAT_URL": "http://watch.invalid/heart",
     }
     proxy = {"http_proxy": "", "HTTP_PROXY": "http://RECEIVER", "no_proxy": "127.0.0.1"}
-    with running_alertmanager(post, mail, monkeypatch, ONEHALL_SMTP_STARTTLS="false", **urls, **proxy) as alertmanager:
+    with running_alertmanager(post, mail, monkeypatch, **urls, **proxy) as alertmanager:
         fire(alertmanager, "AlertingWorks")
         wait_until("it is heard", lambda: post.heartbeats)
         fire(alertmanager, "ProcessMissing", process="relay-cases")

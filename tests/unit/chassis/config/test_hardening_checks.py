@@ -26,6 +26,7 @@ HARDENED = {
     "ONEHALL_UPSTREAMS_URL": "http://logout-identity:8001",
     "HTTP_PROXY": "http://proxy.example:3128",
 }
+NO_STARTTLS = {"ONEHALL_SMTP_STARTTLS": "false"}
 
 
 def test_hardened_process_has_no_findings() -> None:
@@ -55,9 +56,9 @@ def test_hardened_process_has_no_findings() -> None:
             "plain",
             ["ONEHALL_FILES_SECRET"],
         ),
-        ({"ONEHALL_SMTP_TLS": "false"}, "plain", ["ONEHALL_SMTP_TLS"]),
-        ({"ONEHALL_SMTP_HOST": "mail", "ONEHALL_SMTP_PORT": "25"}, "plain", ["ONEHALL_SMTP_STARTTLS"]),
-        ({"ONEHALL_SMTP_PORT": "587"}, "plain", ["ONEHALL_SMTP_STARTTLS"]),
+        (NO_STARTTLS | {"ONEHALL_SMTP_TLS": "false"}, "plain", ["ONEHALL_SMTP_STARTTLS"]),
+        (NO_STARTTLS | {"ONEHALL_SMTP_HOST": "mail", "ONEHALL_SMTP_PORT": "25"}, "plain", ["ONEHALL_SMTP_STARTTLS"]),
+        ({"ONEHALL_SMPP_HOST": "smsc.example", "ONEHALL_SMPP_TLS": "false"}, "plain", ["ONEHALL_SMPP_TLS"]),
         ({"ONEHALL_IMAP_HOST": "imap.example", "ONEHALL_IMAP_TLS": "false"}, "plain", ["ONEHALL_IMAP_TLS"]),
         ({"ONEHALL_REGISTRY_URL": "http://register.example"}, "plain", ["ONEHALL_REGISTRY_URL"]),
         ({"ONEHALL_ENVIRONMENT": "local"}, "trial", ["ONEHALL_ENVIRONMENT"]),
@@ -79,6 +80,19 @@ def test_hardened_process_has_no_findings() -> None:
 )
 def test_a_weak_setting_is_named(changed: dict[str, str], rule: str, names: list[str]) -> None:
     assert hardening_checks.find_violations(HARDENED | changed, "cases") == {rule: names}
+
+
+@pytest.mark.parametrize(
+    "changed",
+    [
+        {"ONEHALL_SMTP_PORT": "587"},
+        {"ONEHALL_SMPP_HOST": "smsc.example"},
+        NO_STARTTLS,
+        NO_STARTTLS | {"ONEHALL_SMTP_PORT": "2465", "ONEHALL_SMTP_TLS": "true"},
+    ],
+)
+def test_servers_that_are_reached_by_tls_are_no_finding(changed: dict[str, str]) -> None:
+    assert hardening_checks.find_violations(HARDENED | changed, "cases") == {}
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "localhost", "[::1]", "[::ffff:127.0.0.1]", "rabbitmq"])
