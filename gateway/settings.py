@@ -91,8 +91,8 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
     wechat_aes_key: SecretStr = Field(
         default=SecretStr(""),
         description=(
-            "the account's EncodingAESKey, for WeChat's safe mode. It needs `ONEHALL_WECHAT_APP_ID`. With it, messages "
-            "in plain text are refused"
+            "the account's EncodingAESKey, for WeChat's safe mode. The gateway requires it and `ONEHALL_WECHAT_APP_ID` "
+            "with `ONEHALL_WECHAT_TOKEN`"
         ),
     )
     wechat_app_id: str = ""
@@ -193,6 +193,11 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
     @model_validator(mode="after")
     def require_usable_wechat_key(self) -> Self:
         key = self.wechat_aes_key.get_secret_value()
+        if self.wechat_token.get_secret_value() and not key:
+            raise ValueError(
+                "ONEHALL_WECHAT_TOKEN needs ONEHALL_WECHAT_AES_KEY: set it to the account's EncodingAESKey, and select "
+                "the safe mode at WeChat"
+            )
         if key and not re.fullmatch("[A-Za-z0-9+/]{43}", key):
             raise ValueError("ONEHALL_WECHAT_AES_KEY must be the 43 characters of the account's EncodingAESKey")
         if key and not self.wechat_app_id:

@@ -62,7 +62,6 @@ def about_work(statuses: Sequence[ProcessStatus]) -> list[Finding]:
         *_about_seals(statuses),
         *_about_calendar(statuses),
         *_about_proxies(statuses),
-        *_about_wechat(statuses),
         *file_checks.find(statuses),
         *queue_checks.find(statuses),
         *delivery_checks.find(statuses),
@@ -157,11 +156,6 @@ def _about_proxies(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
         ips = ", ".join(sorted({str(each["address"]) for each in seen}))
         since = min(datetime.fromisoformat(each["since"]) for each in seen)
         yield Finding(State.WRONG, "proxy-not-trusted", {"addresses": ips}, since)
-
-
-def _about_wechat(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
-    if any(each.status and each.status.get(statusz.WECHAT_IS_PLAIN) for each in statuses):
-        yield Finding(State.NOTE, "wechat-plain")
 
 
 # Findings about the dependencies of processes

@@ -19,9 +19,6 @@ from chassis.util import clock
 from onehall.contracts.release import VERSION, commit
 
 PATH = "/statusz"
-WECHAT_IS_PLAIN = "wechat_is_plain"
-"""The gateway takes WeChat's messages without encryption."""
-
 CALENDAR_KNOWN_UNTIL = "calendar_known_until"
 """The entry with the last day up to which the mainland's days off were announced."""
 

@@ -6,7 +6,6 @@ import os
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from chassis.observability import statusz
 from chassis.util.ttl_cache import TimedCache
 from chassis.webhooks.ssrf_guard import Resolver
 from gateway.api.cases.acting_staff_names import NAME_TTL_SECONDS
@@ -46,8 +45,6 @@ def build_state(settings: GatewaySettings, rpc: Rpc, route_index: RouteIndex) ->
     # SSRF protection: everybody can make the platform send push notifications to a URL that their browser names, so in
     # production this URL must not be in a private network
     push_networks = () if settings.is_production else settings.webhook_networks
-    is_plain = bool(settings.wechat_token.get_secret_value()) and not settings.wechat_aes_key.get_secret_value()
-    statusz.add_entry(statusz.WECHAT_IS_PLAIN, lambda: is_plain)
     return GatewayState(
         settings=settings,
         zone=zone,

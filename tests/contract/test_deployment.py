@@ -92,6 +92,7 @@ OPERATOR_VALUES = {
     "ONEHALL_CLAMD": "scanner.example:3310",
     # optional, and usable only with the app id of an overlay
     "ONEHALL_WECHAT_AES_KEY": "",
+    "ONEHALL_WECHAT_TOKEN": "",
     "ONEHALL_SMS_URL": "https://sms.example",
     "ONEHALL_STAFF_ROBOTS": "parks=https://robot.example/1",
     **{
@@ -107,7 +108,6 @@ OPERATOR_VALUES = {
     "ONEHALL_SEAL_URL": "https://seals.example",
     "ONEHALL_SEAL_ADAPTER_FILE": "",
     "ONEHALL_SMTP_PORT": "587",
-    "ONEHALL_SMTP_STARTTLS": "true",
     "ONEHALL_MAIL_FROM": "noreply@hall.example",
     "AUTHLIB_INSECURE_TRANSPORT": "",
 }

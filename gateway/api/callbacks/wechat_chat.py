@@ -2,7 +2,8 @@
 
 WeChat posts each message here and shows the answer in the same chat. Whoever sends the progress code of a case gets
 what the progress page shows. Nobody has to link an account, and the answer has no personal data. The account's server
-configuration names `/callbacks/wechat`, its token, and in safe mode the key that encrypts the messages.
+configuration names `/callbacks/wechat`, its token, and the key that encrypts the messages. Plain messages are refused:
+their signature does not cover them, so whoever saw the URL of one callback could write in any follower's name.
 """
 
 from __future__ import annotations
@@ -96,16 +97,12 @@ async def answer_message(
     """Answer a message that somebody has sent in the chat. If the answer takes longer than five seconds, WeChat sends
     the message again. That does no harm: a case is rated only once."""
     _require_signed(request, signature, timestamp, nonce)
-    message = _read(await request.body())
-    cipher = _find_cipher(request)
-    if cipher is not None:
-        # in compatibility mode WeChat also sends the plain text, which no signature covers
-        ciphertext = _require_ciphertext(message)
-        _require_signed(request, msg_signature, timestamp, nonce, ciphertext)
-        message = _decrypt(cipher, ciphertext)
-    elif "Encrypt" in message and "MsgType" not in message:
-        logger.warning("WeChat sent an encrypted message, but ONEHALL_WECHAT_AES_KEY is not set")
-        raise HTTPException(400)
+    # in compatibility mode WeChat also sends the plain text, which no signature covers
+    ciphertext = _require_ciphertext(_read(await request.body()))
+    _require_signed(request, msg_signature, timestamp, nonce, ciphertext)
+    settings = get_state(request).settings
+    cipher = MessageCipher(settings.wechat_aes_key.get_secret_value(), settings.wechat_app_id)
+    message = _decrypt(cipher, ciphertext)
     if message.get("Event") == "TEMPLATESENDJOBFINISH":
         await _settle(request, message)
     if message.get("MsgType") == "event" and message.get("Event") != "subscribe":
@@ -116,21 +113,13 @@ async def answer_message(
     text = (
         _link(request, message) or await _rate(answers, message) or await _answer(answers, message.get("Content", ""))
     )
-    reply = _reply(message, text)
-    if cipher is not None:
-        reply = _wrap_ciphertext(request, cipher.encrypt(reply), nonce)
-    return Response(reply, media_type="application/xml")
-
-
-def _find_cipher(request: Request) -> MessageCipher | None:
-    settings = get_state(request).settings
-    key = settings.wechat_aes_key.get_secret_value()
-    return MessageCipher(key, settings.wechat_app_id) if key else None
+    reply = cipher.encrypt(_reply(message, text))
+    return Response(_wrap_ciphertext(request, reply, nonce), media_type="application/xml")
 
 
 def _require_ciphertext(message: Mapping[str, str]) -> str:
     if not message.get("Encrypt"):
-        logger.warning("WeChat sent a plain message, but ONEHALL_WECHAT_AES_KEY is set: select the account's safe mode")
+        logger.warning("WeChat sent a plain message: select the account's safe mode")
         raise HTTPException(403)
     return message["Encrypt"]
 

@@ -8,7 +8,7 @@ import pytest
 from gateway.usecases.reply_scores import ScoredReply, read_score
 from onehall.contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable
 from tests.support.gateway.fakes import SHOWN, FakeRpc, bearer, make_gateway_client
-from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
+from tests.support.gateway.wechat import SAFE_MODE, message, post_message, reply_text
 
 SECRET = "a-secret-of-this-test-0123"
 NUMBER, CODE, WANG, PHONE = "202701010000018", "abcd-efgh-jkmn", "sub-wang", "13800000001"
@@ -38,9 +38,9 @@ def reply(rpc, provider, body, secret=SECRET):
 
 
 def chat(rpc, text):
-    gateway = make_gateway_client(rpc, wechat_token=TOKEN)
+    gateway = make_gateway_client(rpc, **SAFE_MODE)
     body = message(text, CreateTime=str(int(time.time())))
-    return reply_text(gateway.post("/callbacks/wechat", params=signed(), content=body.encode()))
+    return reply_text(post_message(gateway, body))
 
 
 @pytest.mark.parametrize(("provider", "body", "ok"), [("tencent", TENCENT, "result"), ("aliyun", [ALIYUN], "code")])

@@ -15,7 +15,7 @@ from services.cases.catalogue.in_memory import Catalogue, Filter
 from services.cases.catalogue.item_grouping import Folding
 from tests.support.cases.places import read_referrals
 from tests.support.gateway.fakes import BASE, FakeRpc, make_gateway_client
-from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
+from tests.support.gateway.wechat import SAFE_MODE, message, post_message, reply_text
 from tests.support.repository import ROOT
 
 pytestmark = pytest.mark.slow
@@ -49,8 +49,8 @@ def search():
 
 
 def ask(rpc, text, **more):
-    gateway = make_gateway_client(rpc, wechat_token=TOKEN)
-    reply = reply_text(gateway.post("/callbacks/wechat", params=signed(), content=message(text, **more).encode()))
+    gateway = make_gateway_client(rpc, **SAFE_MODE)
+    reply = reply_text(post_message(gateway, message(text, **more)))
     assert list_links(reply)[-2:] == ENDING
     assert "没有工作人员查看" in reply
     assert len(reply.encode()) <= 2_048

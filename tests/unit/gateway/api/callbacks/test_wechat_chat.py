@@ -6,7 +6,7 @@ import pytest
 
 from onehall.contracts.errors import NotFound, ServiceUnavailable, TooManyAttempts
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
-from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
+from tests.support.gateway.wechat import SAFE_MODE, message, post_message, reply_text, signed
 
 NUMBER, CODE = "202701010000018", "abcd-efgh-jkmn"
 NOTHING = {"items": [], "elsewhere": [], "uncertain": False, "did_you_mean": None}
@@ -25,9 +25,9 @@ CASE = {
 
 def send_chat(text, progress=CASE, **how):
     rpc = FakeRpc({"cases.get_progress": progress, "cases.list_items": NOTHING})
-    client = make_gateway_client(rpc, wechat_token=how.pop("set_token", TOKEN))
+    client = make_gateway_client(rpc, **how.pop("settings", SAFE_MODE))
     body = how.pop("body", None) or message(text, **how.pop("more", {}))
-    return rpc, client.post("/callbacks/wechat", params=signed(**how), content=body.encode())
+    return rpc, post_message(client, body, **how)
 
 
 @pytest.mark.parametrize(
@@ -78,16 +78,18 @@ def test_wrong_signature_or_stale_timestamp_is_403(how):
 
 
 def test_callback_is_404_without_a_token():
-    assert send_chat(NUMBER, set_token="")[1].status_code == 404
+    assert send_chat(NUMBER, settings={})[1].status_code == 404
 
 
 @pytest.mark.parametrize("body", ["<xml>", "no xml", '<!DOCTYPE a [<!ENTITY b "c">]><xml>&b;</xml>'])
 def test_malformed_xml_or_entities_are_400(body):
     assert send_chat("", body=body)[1].status_code == 400
+    gateway = make_gateway_client(FakeRpc(), **SAFE_MODE)
+    assert gateway.post("/callbacks/wechat", params=signed(), content=body.encode()).status_code == 400
 
 
 def test_url_verification_is_echoed_and_events_get_no_reply():
-    client = make_gateway_client(FakeRpc(), wechat_token=TOKEN)
+    client = make_gateway_client(FakeRpc(), **SAFE_MODE)
     assert client.get("/callbacks/wechat", params=signed() | {"echostr": "42"}).text == "42"
     _, response = send_chat("", more={"kind": "event", "Event": "unsubscribe"})
     assert response.text == "success"
@@ -111,9 +113,9 @@ def test_bind_request_gets_a_link_without_the_senders_id(text):
 
 def test_delivery_receipt_is_forwarded_without_its_recipient():
     rpc = FakeRpc({"notify.settle_receipts": False})
-    client = make_gateway_client(rpc, wechat_token=TOKEN)
+    client = make_gateway_client(rpc, **SAFE_MODE)
     event = {"kind": "event", "Event": "TEMPLATESENDJOBFINISH", "MsgID": "200000001", "Status": "failed:user block"}
-    assert client.post("/callbacks/wechat", params=signed(), content=message("", **event).encode()).text == "success"
+    assert post_message(client, message("", **event)).text == "success"
     ((provider, _, receipts),) = rpc.of("notify.settle_receipts")
     assert (provider, receipts) == (
         "wechat",
@@ -126,6 +128,6 @@ def test_early_delivery_receipt_is_retried(monkeypatch):
     monkeypatch.setattr("gateway.api.callbacks.sms_callbacks._EARLY_SECONDS", 0)
     rpc = FakeRpc({"notify.settle_receipts": True})
     event = {"kind": "event", "Event": "TEMPLATESENDJOBFINISH", "MsgID": "200000001", "Status": "success"}
-    client = make_gateway_client(rpc, wechat_token=TOKEN)
-    assert client.post("/callbacks/wechat", params=signed(), content=message("", **event).encode()).text == "success"
+    client = make_gateway_client(rpc, **SAFE_MODE)
+    assert post_message(client, message("", **event)).text == "success"
     assert len(rpc.of("notify.settle_receipts")) == 2

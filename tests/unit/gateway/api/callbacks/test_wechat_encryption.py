@@ -3,18 +3,24 @@
 from __future__ import annotations
 
 import base64
-from types import SimpleNamespace
-from xml.etree import ElementTree
 
 import pytest
 
-from chassis.diagnostics import status_checks
-from chassis.observability import statusz
 from gateway.api.callbacks.wechat_encryption import MessageCipher, sign
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
-from tests.support.gateway.wechat import AES_KEY, APP_ID, SAFE_MODE, TOKEN, message, reply_text, signed
+from tests.support.gateway.wechat import (
+    AES_KEY,
+    APP_ID,
+    CIPHER,
+    SAFE_MODE,
+    TOKEN,
+    message,
+    read,
+    reply_text,
+    signed,
+    wrap,
+)
 
-CIPHER = MessageCipher(AES_KEY, APP_ID)
 LINK = "/account/wechat/"
 
 
@@ -22,26 +28,18 @@ def encrypt(text, cipher=CIPHER):
     return cipher.encrypt(message(text).encode())
 
 
-def post(body, signed_ciphertext, settings=SAFE_MODE):
+def post(body, signed_ciphertext):
     query = signed()
     query["msg_signature"] = sign(TOKEN, query["timestamp"], query["nonce"], signed_ciphertext)
-    return make_gateway_client(FakeRpc(), **settings).post("/callbacks/wechat", params=query, content=body.encode())
-
-
-def wrap(ciphertext):
-    return f"<xml><ToUserName>city</ToUserName><Encrypt>{ciphertext}</Encrypt></xml>"
-
-
-def read(xml):
-    return {part.tag: part.text for part in ElementTree.fromstring(xml)}  # noqa: S314
+    return make_gateway_client(FakeRpc(), **SAFE_MODE).post("/callbacks/wechat", params=query, content=body.encode())
 
 
 def test_only_the_ciphertext_is_read_and_the_reply_is_encrypted():
     ciphertext = encrypt("绑定")
     for body in (wrap(ciphertext), message("5", FromUserName="other", Encrypt=ciphertext)):
-        reply = read(post(body, ciphertext).content)
-        assert reply.keys() == {"Encrypt", "MsgSignature", "TimeStamp", "Nonce"}
-        assert LINK in reply_text(SimpleNamespace(content=CIPHER.decrypt(reply["Encrypt"])))
+        response = post(body, ciphertext)
+        assert read(response.content).keys() == {"Encrypt", "MsgSignature", "TimeStamp", "Nonce"}
+        assert LINK in reply_text(response)
 
 
 def test_a_plain_message_is_refused_and_the_log_says_why(caplog):
@@ -68,24 +66,17 @@ def test_an_unreadable_message_is_refused_and_the_log_names_the_setting(cipherte
     assert f"ONEHALL_WECHAT_{setting} is not" in caplog.text
 
 
-def test_without_the_key_compatibility_mode_works_and_safe_mode_is_an_error(caplog):
-    ciphertext = encrypt("绑定")
-    assert LINK in reply_text(post(message("绑定", Encrypt=ciphertext), ciphertext, {"wechat_token": TOKEN}))
-    assert post(wrap(ciphertext), ciphertext, {"wechat_token": TOKEN}).status_code == 400
-    assert "ONEHALL_WECHAT_AES_KEY is not set" in caplog.text
-
-
-@pytest.mark.parametrize(("wrong", "error"), [({"wechat_aes_key": "short"}, "43"), ({"wechat_app_id": ""}, "APP_ID")])
-def test_the_gateway_does_not_start_with_an_unusable_key(wrong, error):
+@pytest.mark.parametrize(
+    ("wrong", "error"),
+    [
+        ({"wechat_aes_key": ""}, "TOKEN needs ONEHALL_WECHAT_AES_KEY"),
+        ({"wechat_aes_key": "short"}, "43"),
+        ({"wechat_app_id": ""}, "APP_ID"),
+    ],
+)
+def test_the_gateway_does_not_start_without_a_usable_key(wrong, error):
     with pytest.raises(ValueError, match=error):
         make_gateway_client(FakeRpc(), **SAFE_MODE | wrong)
-
-
-@pytest.mark.parametrize(("settings", "is_advised"), [({"wechat_token": TOKEN}, True), (SAFE_MODE, False), ({}, False)])
-def test_doctor_advises_safe_mode(settings, is_advised):
-    make_gateway_client(FakeRpc(), **settings)
-    status = SimpleNamespace(status=statusz.snapshot())
-    assert [found.code for found in status_checks._about_wechat([status])] == ["wechat-plain"] * is_advised
 
 
 @pytest.mark.long

@@ -11,6 +11,7 @@ import pytest
 from gateway.auth.sessions import PUSH, SESSION
 from tests.support.fakes.push_service import new_browser
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client, web_session
+from tests.support.gateway.wechat import SAFE_MODE
 
 KEY = "BP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A8"
 HERE = {"id": "here", "channel": "push", "browser": "Firefox, Windows", "added_at": "2026-12-01T08:00:00Z"}
@@ -62,7 +63,7 @@ def test_this_browser_and_others_can_be_removed_without_a_script() -> None:
 
 
 def test_linked_chat_is_listed_and_removable_without_web_push() -> None:
-    rpc, gateway = open_inbox([HERE | {"id": "a-chat", "channel": "wechat"}], push_public_key="", wechat_token="known")
+    rpc, gateway = open_inbox([HERE | {"id": "a-chat", "channel": "wechat"}], push_public_key="", **SAFE_MODE)
     page = gateway.get("/inbox/browsers").text
     assert 'value="a-chat"' in page
     assert "push.js" not in page

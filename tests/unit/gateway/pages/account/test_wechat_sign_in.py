@@ -9,7 +9,7 @@ import pytest
 from onehall.contracts.errors import SignInTooOld
 from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, REQUEST, opened
 from tests.support.gateway.fakes import CASE, FILE, FakeRpc, GatewayClient, bearer, make_gateway_client, web_session
-from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
+from tests.support.gateway.wechat import SAFE_MODE, message, post_message, reply_text
 
 IN_WECHAT = "Mozilla/5.0 (Linux; Android 14) Chrome/130.0 Mobile Safari/537.36 MicroMessenger/8.0.50"
 BUTTON = {"name": "wechat", "label": {"en": "WeChat"}, "only_in_wechat": True}
@@ -101,8 +101,8 @@ def test_notifications_can_be_stopped_without_the_callback():
 
 def test_the_link_from_the_chat_switches_on_notifications_once_it_is_confirmed():
     rpc = FakeRpc({"identity.get_web_session": web_session(), "identity.add_endpoint": "endpoint-1"})
-    gateway = signed_in(rpc, wechat_token=TOKEN)
-    reply = reply_text(gateway.post("/callbacks/wechat", params=signed(), content=message("绑定").encode()))
+    gateway = signed_in(rpc, **SAFE_MODE)
+    reply = reply_text(post_message(gateway, message("绑定")))
     (link,) = re.findall(r"/account/wechat/[\w-]+", reply)
     assert gateway.get(link, headers=EN).status_code == 200
     assert gateway.post(f"{link}x", headers=FORM).status_code == 404
