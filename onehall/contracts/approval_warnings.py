@@ -1,6 +1,6 @@
 """The warnings that an approval names in `confirmed`. Some have a colon and then what they are about.
 
-The kinds are frozen: none is added, and none is removed.
+No kind is removed, because stored grounds name them.
 """
 
 from typing import Final
@@ -14,6 +14,9 @@ OTHER_PERSON: Final = "other-person"
 """The applicant in the form, or the payee, is not the person of the account."""
 EMPLOYEE: Final = "employee"
 """The same, where a company has applied for somebody other than the member who has filed."""
+IN_FORM: Final = ":form"
+"""Follows either of these two if nothing but the form names that person, and nothing is paid. The draft has it as a
+note."""
 MEMBER_AS_HOLDER: Final = "member-as-holder"
 """A company applies for a licence that only persons hold, and the form may name the member who has filed."""
 NO_HOLDER: Final = "no-holder"
@@ -22,6 +25,10 @@ UNKNOWN_VALUE: Final = "unknown-value"
 """Followed by the name of an answer that the result should state, and that cannot be computed."""
 UNKNOWN_LIMIT: Final = "unknown-limit"
 """Followed by the name of a granted field whose upper limit cannot be computed."""
+ABOVE_BALANCE: Final = "above-balance"
+"""Followed by an amount that the balance in the applicant's record does not cover, or cannot be compared with."""
+EFFECT_PROPOSED: Final = "effect-proposed"
+"""The service seems to pay or to act on a licence, and no supervisor has confirmed that. So checks may be missing."""
 PERIOD_OVER: Final = "period-over"
 """The result is valid for the period that was applied for, and no day of it is left."""
 NEGATIVE: Final = "negative"
@@ -80,7 +87,7 @@ FORM_MISSING: Final = "form-missing"
 UNREAD_FORM: Final = "unread-form"
 """Such a form was handed in on the blank, which may have answers that the result would state or follow from."""
 PHOTO_MISSING: Final = "photo-missing"
-"""The certificate shows a photo, and the case has none that has passed its check. Only for `ALL_WARNINGS`."""
+"""The certificate was issued without its photo. Only stored grounds have it: such an approval is refused."""
 NOT_PASSED: Final = "not-passed"
 """The latest record of a step says that the case has not passed it."""
 DEREGISTERED: Final = "deregistered"
@@ -93,5 +100,5 @@ PRINT_REASON: Final = "print-reason"
 """No warning. In `confirmed`, it says that the officer has written the reason for the case file, which applicants may
 read."""
 ALL_WARNINGS: Final = "all-warnings"
-"""No warning. In `confirmed`, it asks for every warning, also for those that newer releases add."""
+"""No warning. Like every unknown code in `confirmed`, it is ignored."""
 NEED_REASON: Final = frozenset((NOT_PASSED, DEREGISTERED, STATED_COMPANY))

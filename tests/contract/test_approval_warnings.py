@@ -3,6 +3,7 @@
 from onehall.contracts import approval_warnings
 
 KINDS = {
+    "above-balance", "effect-proposed",
     "cancelled-before", "dead-applicant", "deemed-renewed", "deregistered", "earlier-case", "employee",
     "extends-licence", "form-missing", "granted-before", "history-unknown", "holds-licence", "late-renewal",
     "listed-name", "member-as-holder", "negative", "no-change", "no-holder", "not-listed", "not-passed", "not-recorded",
@@ -12,6 +13,7 @@ KINDS = {
 }  # fmt: skip
 NO_WARNINGS = {
     approval_warnings.POINTER,
+    approval_warnings.IN_FORM,
     approval_warnings.REASON,
     approval_warnings.PRINT_REASON,
     approval_warnings.ALL_WARNINGS,

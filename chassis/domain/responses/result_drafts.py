@@ -14,8 +14,6 @@ ANSWER_ABOUT_OTHER: Final = "answer-about-other"
 """A note of a draft: the enquiry names somebody else, so only a counter hands out its answer."""
 ANSWER_AT_COUNTER: Final = "answer-at-counter"
 """A note of a draft: whoever has filed the enquiry could not read its answer in the way in which they filed."""
-ABOVE_BALANCE: Final = "above-balance"
-"""A note of a draft: the proposed amount, or else the one applied for, is above the balance in the record."""
 BALANCE_UNCHECKED: Final = "balance-unchecked"
 """A note of a draft: a record limits the payment, but the case has none, or the reader may not read it."""
 
@@ -100,7 +98,7 @@ class ResultDraft(TypedDict):
     editable: list[EditableValue]
     unstated: list[dict[str, Any]]
     notes: list[str]
-    """warnings to show with the draft. An approval with `result` need not confirm them"""
+    """warnings to show with the draft. Once the officer has seen them, send their codes in `confirmed`"""
     describes_change: bool
     """the applicant has written what changes, so the result must state a change or have a file"""
     needs_check: bool

@@ -18,7 +18,6 @@ from gateway.pages.cases import approval_fields, approval_warnings, certificate_
 from gateway.pages.cases.held_licence import describe_restored
 from gateway.pages.documents.attachments import HANDED_IN, document_names, list_unused_wholes
 from gateway.pages.documents.evidence import fetched, list_disputed
-from gateway.pages.documents.missing_certificate_photo import WITH_PHOTO
 from gateway.pages.forms.repeating_groups import group_of
 from gateway.web.page import text_in
 from onehall.contracts.correction_reasons import OTHER, with_reason
@@ -416,11 +415,8 @@ def without_request_for(posted: FormData, document: str) -> FormData:
 
 def _of_certificate(posted: FormData) -> dict[str, Any]:
     choice, granted = certificate_conflict.choice_in(posted), approval_fields.granted_in(posted)
-    return (
-        ({"with_photo": True} if WITH_PHOTO in posted else {})
-        | ({certificate_conflict.FIELD: choice} if choice else {})
-        # send an empty one, too: it says that the page asks for all that the result needs
-        | ({"granted": granted} if granted is not None else {})
+    return ({certificate_conflict.FIELD: choice} if choice else {}) | (
+        {"granted": granted} if granted is not None else {}
     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from typing import Final
 
 from starlette.datastructures import FormData
@@ -9,7 +10,6 @@ from starlette.responses import Response
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.result_drafts import (
-    ABOVE_BALANCE,
     ANSWER_ABOUT_OTHER,
     ANSWER_AT_COUNTER,
     BALANCE_UNCHECKED,
@@ -20,14 +20,16 @@ from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, rende
 from gateway.web.page import Page, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.approval_warnings import (
-    ALL_WARNINGS,
+    ABOVE_BALANCE,
     DEEMED_RENEWED,
     DEREGISTERED,
     EARLIER_CASE,
+    EFFECT_PROPOSED,
     EMPLOYEE,
     FORM_MISSING,
     GRANTED_BEFORE,
     HISTORY_UNKNOWN,
+    IN_FORM,
     LATE_RENEWAL,
     LISTED_NAME,
     MEMBER_AS_HOLDER,
@@ -42,6 +44,7 @@ from onehall.contracts.approval_warnings import (
     POINTER,
     PRINT_REASON,
     REASON,
+    RENEWAL_CHANGES,
     REPEAT,
     REVOKED_BEFORE,
     STATED_COMPANY,
@@ -53,7 +56,9 @@ from onehall.contracts.approval_warnings import (
 from onehall.contracts.errors import InvalidInput
 
 _FIELD: Final = "_confirmed"
+_SHOWN: Final = "_notes"
 _TEXTS: Final = {
+    EFFECT_PROPOSED: "approval-warning.effect-proposed",
     ANSWER_ABOUT_OTHER: "answer.about-other",
     ABOVE_BALANCE: "balance.above",
     BALANCE_UNCHECKED: "balance.unchecked",
@@ -95,8 +100,23 @@ _ABOUT_THE_CASE: Final = frozenset(
 """The warnings that do not depend on what the officer enters."""
 
 
+def mark_shown(file: CaseFile) -> tuple[str, str]:
+    """Return the hidden field with which an approval confirms the notes of its draft.
+
+    A changed value of a renewal is either among the notes, or the officer has typed it into this very draft.
+    """
+    draft = file["result_draft"]
+    shown = list(draft["notes"])
+    if draft["before"]:
+        inputs = [row["name"] for row in draft["editable"]]
+        inputs += draft["granted_rows"].values()
+        inputs += file["item"].get("result", {}).get("granted", {}).get("properties", {})
+        shown += [f"{RENEWAL_CHANGES}:{name}" for name in inputs]
+    return _SHOWN, " ".join(shown)
+
+
 def read_confirmed(posted: FormData) -> dict[str, object]:
-    details: dict[str, object] = {"confirmed": _list_confirmed(posted)}
+    details: dict[str, object] = {"confirmed": [*text_in(posted, _SHOWN).split(), *_list_confirmed(posted)]}
     if reason := text_in(posted, REASON):
         details[REASON] = reason
     return details
@@ -116,8 +136,7 @@ def add_refusal_confirmed(fields: list[tuple[str, str]], file: CaseFile) -> list
 
 
 def _list_confirmed(posted: FormData) -> list[str]:
-    # `all-warnings` would bring warnings for which the pages have no text
-    return [str(warning) for warning in posted.getlist(_FIELD) if warning != ALL_WARNINGS]
+    return [str(warning) for warning in posted.getlist(_FIELD)]
 
 
 def without_confirmed(posted: FormData) -> FormData:
@@ -177,6 +196,10 @@ def describe_warning(warning: str, translate: Catalogue) -> str:
     kind, _, about = warning.partition(":")
     if kind == LATE_RENEWAL:
         return translate("renewal.confirm-late", day=translate.day(about))
+    if kind == ABOVE_BALANCE and about:
+        return translate("balance.confirm", amount=f"{Decimal(about):,.2f}")
+    if warning == OTHER_PERSON + IN_FORM:
+        return translate("approval-warning.other-in-form")
     return translate(_TEXTS[kind], number=about)
 
 

@@ -114,6 +114,7 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
         may_request_account=file.get("may_request_account", False) and "request_correction" in file["actions"],
         hidden_fields=[
             (result_edits.DIGEST, draft["digest"]),
+            approval_warnings.mark_shown(file),
             (saved_entries.CHECKSUM, checksum),
             (WORDING_FIELD, find_wording(file) or ""),
             (result_edits.VALUE_KINDS, " ".join(kinds)),

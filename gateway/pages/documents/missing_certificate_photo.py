@@ -1,4 +1,4 @@
-"""The photo that a certificate shows. Our pages approve a case only when it is there. If the counter has not taken it,
+"""The photo that a certificate shows. A case is approved only when it is there. If the counter has not taken it,
 staff ask the applicant to bring it."""
 
 from __future__ import annotations
@@ -12,9 +12,6 @@ from onehall.contracts.files import MEDIA_TYPES, PICTURES
 
 ASK: Final = "ask_for_photo"
 """The value of the button that asks the applicant for the photo."""
-WITH_PHOTO: Final = "_with_photo"
-"""The name of a hidden field in open pages from before release 0.4. If a form has it, a case is approved only if the
-photo is there. Today's pages say the same by `approval_fields.SENT`."""
 REQUESTED: Final = "case.photo-requested"
 
 _PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from functools import cached_property
-
 from chassis.domain.withholding import is_reply
 from onehall.contracts.collection import ANSWER
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
@@ -17,13 +15,11 @@ from services.cases.core.joint_parts.store import load_parts
 from services.cases.core.remedies import add_remedy
 from services.cases.core.transaction import Transaction
 from services.cases.documents.declarations import verification
-from services.cases.documents.evidence.balance import require_confirmed_excess
 from services.cases.documents.results import issuance, succession
-from services.cases.documents.results.client import Client, identify_client
 from services.cases.documents.results.collection import add_collection, end_with
 from services.cases.documents.results.composition import load_basis
 from services.cases.documents.results.drafts.answer import require_answer, settle_withholding
-from services.cases.documents.results.drafts.completion import complete
+from services.cases.documents.results.drafts.completion import complete, complete_automatically
 from services.cases.documents.results.edits import Edits, read_edits
 from services.cases.documents.results.holder_check import fit_to_holder
 from services.cases.documents.results.licences.approval import require_approval
@@ -31,10 +27,6 @@ from services.cases.rules.workflow.case import Case, Change
 
 
 class Approve(Handler):
-    @cached_property
-    def client(self) -> Client:
-        return identify_client(self.tx.actor, self.details, is_automatic=self.tx.automatic_grounds is not None)
-
     @staticmethod
     def is_offered(tx: Transaction, case: Case) -> bool:
         """A part of a joint case cannot be approved if a part that it needs is no longer approved."""
@@ -51,18 +43,21 @@ class Approve(Handler):
         person = read_edits(sent.result or {}, Edits()).concerned
         earlier_payments.lock_for_approval(tx, case, person=person)
         found = self.load_locked()
-        approval = require_approval(tx, self.item, case, sent.granted or {}, self.client)
+        approval = require_approval(tx, self.item, case, sent.granted or {})
         approval = fit_to_holder(tx, approval, found)
         succession.lock(tx, approval.plan, case)
-        self._draft = complete(tx, load_basis(tx, found, approval), sent, self.client, self.note)
-        require_confirmed_excess(tx, self._draft, self.client)
+        basis = load_basis(tx, found, approval)
+        if tx.automatic_grounds is None:
+            self._draft = complete(tx, basis, sent, self.note)
+        else:
+            self._draft = complete_automatically(tx, basis, sent)
         withholding = settle_withholding(tx, self._draft, sent.withholding)
         self._is_answer = is_reply(withholding) or self._draft.basis.is_answer
         if self._is_answer:
             require_answer(tx, self._draft)
         require_nothing_erased(tx, self._draft)
         earlier_payments.index_approval(tx, self._draft)
-        change, self._grounds = require_confirmed(tx, change, self._draft, sent, self.client)
+        change, self._grounds = require_confirmed(tx, change, self._draft, sent)
         if is_reply(withholding):
             return add_remedy(tx, end_with(change, ANSWER), withholding)
         return add_collection(self.item, self._draft, change)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import Fault
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
@@ -49,9 +48,6 @@ class Handler:
 
     def follow(self, change: Change) -> None:
         """Apply the side effects of the saved change."""
-
-    def add_to_response(self, response: CaseView) -> None:
-        """Add what only the sender of this action learns."""
 
     def load_locked(self) -> store.LoadedCase:
         found = store.load_to_show(self.tx, self.case.number)

@@ -136,12 +136,7 @@ def act_on_case(
     moved = change.case
     if moved.status != case.status:
         moved = conditional_steps.follow_answers(tx, item, moved)
-    response: CaseView = {
-        **case_view(moved, tx.catalogue),
-        **assignable_officers.assignment_for_system(moved, tx.actor),
-    }
-    handler.add_to_response(response)
-    return response
+    return {**case_view(moved, tx.catalogue), **assignable_officers.assignment_for_system(moved, tx.actor)}
 
 
 def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:

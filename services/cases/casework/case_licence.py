@@ -51,7 +51,7 @@ def add_licence(
     licence = choices.load_chosen(tx, item, case.applicant, answers)
     planned = approval.plan_approval(tx, item, answers, licence, found.prefilled)
     if paper:
-        planned = approval.add_paper(planned, paper, is_asked=True)
+        planned = approval.add_paper(planned, paper)
         file["granted_before"] = dict(planned.kept)
     file["item"] = file["item"] | {"result": _describe_result(planned.plan)}
     if held_licence.is_in(item.description):

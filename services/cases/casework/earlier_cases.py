@@ -1,7 +1,8 @@
 """Shows an officer, on the page of a case, what became of the other cases of whoever it is about.
 
 Applicants learn none of this, because anybody can type a number. Services that neither pay nor license cost nothing.
-Those of unknown effect show earlier approvals, but warn only of a payment: officers would learn to click through.
+Those of unknown effect show earlier approvals, but warn only of a payment, or while an effect is proposed: officers
+would learn to click through.
 """
 
 from __future__ import annotations

@@ -14,7 +14,6 @@ from services.cases.core.handling.staff_version_conflicts import reporting_chang
 from services.cases.core.transaction import Transaction
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import photos
-from services.cases.documents.results import store as results
 from services.cases.rules import validation
 from services.cases.rules.workflow import one_step_decision_path, roles, states
 from services.cases.rules.workflow.action_rules import ACTIONS
@@ -29,7 +28,6 @@ from services.cases.rules.workflow.permissions import (
 from services.cases.rules.workflow.procedure import Procedure
 
 _OF_DECISION: Final = (
-    "with_photo",
     "newer",
     "granted",
     "result",
@@ -91,21 +89,9 @@ def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, ver
 def present_after(tx: Transaction, number: str, action: str) -> CaseView:
     """Return the case as it is now, as the response to an action that is done."""
     case = idempotency.current_view(tx, number)
-    if one_step_decision_path.DECISIONS.get(action, action) == "approve":
-        _add_unconfirmed(tx, case)
     if action != photos.ASK:
         return case
     return case | {"photo": photos.list_states(tx, store.load_cases(tx.session, [number]).values()).get(number)}
-
-
-def _add_unconfirmed(tx: Transaction, response: CaseView) -> None:
-    """The first response, which had them, may have been lost."""
-    issued = results.load_newest(tx.session, tx.ciphers.results, response["number"])
-    if issued is None:
-        return
-    _, content = issued
-    if content.unconfirmed:
-        response["unconfirmed"] = content.unconfirmed
 
 
 def decide_at_once(
@@ -135,7 +121,6 @@ def decide_at_once(
             tx, number, "accept", details=details, versions=ANY_VERSION, next_decision=ACTIONS[steps[-1]].decision
         )
     given = details if isinstance(details, dict) else {}
-    # an empty `granted` is meaningful, too
     of_decision = {name: given[name] for name in _OF_DECISION if given.get(name) is not None}
     return act_on_case(tx, number, steps[-1], note=note, details=of_decision or None, versions=ANY_VERSION)
 

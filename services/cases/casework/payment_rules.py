@@ -1,12 +1,12 @@
 """The rule that a service declares (`result.once_per`), applied to its earlier grants.
 
-Any earlier grant to the same people is a warning. A rule changes that in one of two ways:
+Any earlier grant to the same people is a warning. A rule excuses some of them:
 
-| `once_per` | needs no confirmation | stops every client |
-|---|---|---|
-| `person`, `death` | | a grant for the same ID number |
-| `invoice` | the applicant's other invoices | a granted invoice |
-| `period` | a grant for other months | |
+| `once_per` | needs no confirmation |
+|---|---|
+| `person`, `death` | nothing |
+| `invoice` | the applicant's other invoices |
+| `period` | a grant for other months |
 
 Services of one benefit may declare different rules. A grant is then not excused by the rule of another service.
 
@@ -23,7 +23,7 @@ from chassis.domain.name_comparison import name_key
 from onehall.contracts.actors import is_company
 from services.cases.casework.earlier_grants import Grant
 from services.cases.catalogue.item_result import OncePer
-from services.cases.core.duplicate_claims.queries import Repeat, select_compared
+from services.cases.core.duplicate_claims.queries import select_compared
 from services.cases.core.for_whom.domain import Relation
 from services.cases.core.holdings import domain
 from services.cases.core.holdings.domain import Holding, Holdings
@@ -89,10 +89,6 @@ def find_months(payment: Payment | None) -> Months | None:
     if payment and payment.first_month and payment.last_month:
         return Months(payment.first_month, payment.last_month)
     return None
-
-
-def is_granted_invoice(rule: OncePer | None, repeat: Repeat) -> bool:
-    return rule == "invoice" and repeat.was_approved and repeat.has_same_invoice
 
 
 def is_same_claim(rule: OncePer | None, case: Case, subject: Subject, grants: Iterable[Grant]) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from chassis.domain.responses.case_file import CaseFile
+from services.cases.casework.approval_checks import list_case_notes
 from services.cases.casework.result_entries.queries import find_entries
 from services.cases.catalogue.result_titles import INFORMATION_REPLY_TITLE
 from services.cases.core.store import LoadedCase
@@ -33,6 +34,7 @@ def add_draft(
     basis = load_basis(tx, found, fit_to_holder(tx, planned, found))
     draft = propose(tx, basis)
     file["result_draft"] = describe_draft(tx, draft)
+    file["result_draft"]["notes"] += list_case_notes(tx, draft)
     add_balance(tx, draft, file["result_draft"])
     if "asks_withholding" in file:
         file["result_draft"]["name"] = INFORMATION_REPLY_TITLE

@@ -8,10 +8,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from functools import cache
 from typing import Final
 
 from chassis.formats.spreadsheets.cells import word
-from services.cases.catalogue.document_kinds import DocumentType
+from services.cases.catalogue.document_kinds import DocumentType, shipped_types
 from services.cases.catalogue.form_library import propose_form
 from services.cases.catalogue.item_result import Effect
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Effects, normalize
@@ -120,6 +121,19 @@ def is_named_as_payment(name: str) -> bool:
     if entry := propose_form(name):
         return entry.effect == "pays"
     return bool(_PAYMENT.search(word(name))) and not _NO_PAYMENT.search(word(name))
+
+
+def seems_to_license(name: str, main_item: str, result: str) -> bool:
+    """Return whether supervisors are sure to find a proposal that the service acts on a licence."""
+    proposal = _make_shipped_proposer().propose(name, main_item, result, {})
+    if proposal is None or proposal.is_implied:
+        return False
+    return bool(proposal.type or proposal.new_type)
+
+
+@cache
+def _make_shipped_proposer() -> FamilyProposer:
+    return FamilyProposer(known for known in shipped_types().values() if not known.record)
 
 
 def _propose_without_approval(name: str) -> FamilyProposal | None:

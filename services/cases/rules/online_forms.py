@@ -16,7 +16,7 @@ from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.states import COUNTER
 
 ADDED: Final = "x-added"
-"""The keyword of a question or a granted field that is required only on pages."""
+"""The keyword of a question or a granted field that a department has added. Programs may file without its answer."""
 KEYS: Final = ("filled_online", "statement", "questions", "signed_on_paper", "layout")
 
 

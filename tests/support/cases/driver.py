@@ -21,11 +21,13 @@ from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from chassis.util import clock
 from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.cache import load as load_catalogue
 from services.cases.catalogue.source import publishing
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.core.handling import deadline_timers
 from services.cases.service import CasesService
+from tests.support.cases.asked_approval import AskedApproval
 from tests.support.cases.city import Replica, make_settings
 from tests.support.cases.transactions import ID_NUMBER, SHIPPED, opened, transaction
 
@@ -118,6 +120,19 @@ class Driver:
         versions = "*" if action in DECISIONS else self.versions
         options = {"note": self.note, "versions": versions, "details": details or None} | options
         return self.call("act_on_case", number, action, **options, actor=actor or self.officer, at=at)
+
+    def approve_anyway(self, number, actor=None, at=None, *, action="approve", **details):
+        """Approve as an officer who supplies whatever a refusal asks for, and confirms every warning. Return the case.
+
+        This is for approvals that only prepare a test. A test of a check uses `act`, and names the codes.
+        """
+        approval = AskedApproval(self, number, actor or self.officer, at, details)
+        while True:
+            try:
+                return Driver.act(self, number, action, actor, at, **approval.details)
+            except InvalidInput as refusal:
+                if not approval.supply(refusal.faults):
+                    raise
 
     def read_case(self, number, actor=None, at=None):
         """Return all that the page of a case shows, by default to the officer."""

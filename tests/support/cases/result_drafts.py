@@ -67,10 +67,11 @@ class Office(Hall):
         return self.call("get_result_draft", number, actor=actor or self.officer)
 
     def approve(self, number, actor=None, granted=None, **edits):
-        """Approve the current draft, and return the rule of each error by its pointer."""
-        result = {"digest": self.draft(number, actor)["digest"], **edits}
+        """Approve the current draft with its notes, and return the rule of each error by its pointer."""
+        draft = self.draft(number, actor)
+        result = {"digest": draft["digest"], **edits}
         try:
-            self.act(number, "accept_and_approve", actor, result=result, granted=granted)
+            self.act(number, "accept_and_approve", actor, result=result, granted=granted, confirmed=draft["notes"])
         except InvalidInput as error:
             return {fault["pointer"]: fault["rule"] for fault in error.faults}
         return {}

@@ -25,7 +25,10 @@ class ResultDriver(Driver):
     def decide(self, item="residence-permit", action="approve", at=NOW, **answers):
         number = self.file(item, **answers)
         self.act(number, "accept", CLERK)
-        self.act(number, action, at=at)
+        if action == "approve":
+            self.approve_anyway(number, at=at)
+        else:
+            self.act(number, action, at=at)
         return number
 
     def held(self, certificate_kind="residence-permit-card", at=NOW):

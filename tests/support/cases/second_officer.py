@@ -35,7 +35,7 @@ class Department(Driver):
     def approve(self, item=PERMIT, at=NOW, declares=()):
         number = self.file(item, at=NOW, declarations=declares)
         self.act(number, "accept", CLERK, at)
-        self.act(number, "approve", at=at)
+        self.approve_anyway(number, at=at)
         return number
 
     def download(self, number, at=LATER):

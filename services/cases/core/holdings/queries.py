@@ -21,7 +21,7 @@ from services.cases.core.holdings import domain, index, named_people, store
 from services.cases.core.holdings.domain import Holder, Holding, Holdings
 from services.cases.core.holdings.earlier_approvals import load_approved_subjects
 from services.cases.core.holdings.questions import names_employee
-from services.cases.core.holdings.scope import find_scope
+from services.cases.core.holdings.scope import find_scope, is_effect_proposed
 from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
@@ -37,7 +37,8 @@ def find_holder(tx: Transaction, case: Case, subject: Subject, *, pays: bool = F
     """
     accounts = tuple(filter(None, (case.applicant, case.stated_company)))
     scope = find_scope(tx.catalogue, case.item)
-    if not (scope.is_indexed or (scope.is_unknown and (pays or subject.for_whom != ForWhom()))):
+    may_matter = pays or subject.for_whom != ForWhom() or is_effect_proposed(tx.catalogue, case.item)
+    if not (scope.is_indexed or (scope.is_unknown and may_matter)):
         return Holder(accounts=(case.applicant,))
     item, answers = subject.item, subject.answers
     numbers = index.read_numbers(tx.catalogue, item, answers)

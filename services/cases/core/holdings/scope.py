@@ -9,7 +9,7 @@ from typing import Final
 from weakref import WeakKeyDictionary
 
 from services.cases.catalogue.district_selection import list_names, with_withdrawn
-from services.cases.catalogue.family_proposals import is_named_as_payment
+from services.cases.catalogue.family_proposals import is_named_as_payment, seems_to_license
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.item_result import OncePer
 from services.cases.catalogue.stakes import Stake, find_stake
@@ -79,6 +79,22 @@ def may_pay(catalogue: Catalogue, item: ServiceItem) -> bool:
         return True
     current = catalogue.get(item.code) if item.code in catalogue else item
     return find_stake(current) is Stake.UNKNOWN and is_named_as_payment(current.name["zh-Hans"])
+
+
+def is_effect_proposed(catalogue: Catalogue, code: str) -> bool:
+    """Return whether a service seems to pay or to act on a licence, while nobody has confirmed what it does. One that
+    counts as a payment by its kind, or issues a certificate of its own, has all its checks already."""
+    if code not in catalogue:
+        return False
+    item = catalogue.get(code)
+    if item.result and (item.result.effects or item.result.form != "decision"):
+        return False
+    if is_payment(catalogue, item):
+        return False
+    name = item.name["zh-Hans"]
+    main_item = item.description.get("main_item", {}).get("zh-Hans", "")
+    result = item.description.get("result", {}).get("name", {}).get("zh-Hans", "")
+    return is_named_as_payment(name) or seems_to_license(name, main_item, result)
 
 
 def _list_same_service(catalogue: Catalogue, items: Iterable[ServiceItem]) -> list[ServiceItem]:

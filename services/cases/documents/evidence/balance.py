@@ -8,17 +8,15 @@ from __future__ import annotations
 from dataclasses import dataclass
 from decimal import Decimal
 
-from chassis.domain.responses.result_drafts import ABOVE_BALANCE, BALANCE_UNCHECKED, DraftBalance, ResultDraft
+from chassis.domain.responses.result_drafts import BALANCE_UNCHECKED, DraftBalance, ResultDraft
 from onehall.contracts import access
-from onehall.contracts.errors import InvalidInput
+from onehall.contracts.approval_warnings import ABOVE_BALANCE
 from services.cases.catalogue.record_rules import list_rules
 from services.cases.catalogue.result_fields import LIMITS_PAYMENT
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import domain, reading, store
-from services.cases.documents.results.client import Client
 from services.cases.documents.results.composition import Basis, Draft
-from services.cases.documents.results.edits import make_fault
 from services.cases.documents.results.money_format import number_in
 
 
@@ -65,16 +63,20 @@ def add_balance(tx: Transaction, draft: Draft, view: ResultDraft) -> None:
         view["notes"].append(ABOVE_BALANCE)
 
 
-def require_confirmed_excess(tx: Transaction, draft: Draft, client: Client) -> None:
-    """API clients get the draft's note, and no refusal. A recurring payment has no total, so it is confirmed, too."""
-    edits = draft.entries.edits
-    if not client.is_page or edits is None or edits.payment is None or edits.checked:
-        return
+def list_balance_warnings(tx: Transaction, draft: Draft) -> list[str]:
+    """A recurring payment has no total, so it is confirmed, too. The code has the amount, so that it confirms no
+    other."""
+    if not draft.amounts:
+        return []
     balance = load_balance(tx, draft.basis)
     if balance is None or balance == Balance():
-        return
-    if balance.is_withheld or edits.payment.period != "once" or balance.is_exceeded_by(Decimal(edits.payment.amount)):
-        raise InvalidInput([make_fault("checked", "aboveBalance")])
+        return []
+    amount = max(draft.amounts.values())
+    payment = draft.entries.edits.payment if draft.entries.edits else None
+    is_recurring = payment is not None and payment.period != "once"
+    if balance.is_withheld or is_recurring or balance.is_exceeded_by(amount):
+        return [f"{ABOVE_BALANCE}:{amount:.2f}"]
+    return []
 
 
 def _list_amounts(draft: Draft) -> list[Decimal | None]:

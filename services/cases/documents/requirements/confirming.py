@@ -20,7 +20,6 @@ from services.cases.documents.requirements.ways import Category
 from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.correction_history import list_forms_to_redo
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
 
 CONFIRM = "confirm"
@@ -93,14 +92,6 @@ def has_unread_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
     lines = loaders.load_for_case(tx, case).lines
     left_out = [line.code for line in lines if not (line.is_required or line.recorded)]
     return bool(item.list_unread(answers, [*confirmed, *left_out]))
-
-
-def lacks_corrected_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
-    """Return whether a correction is why a form is missing. One that never came may be at the office on paper."""
-    if case.joint or not item.online_forms:
-        return False
-    affected = {code for entry in cases.load_history(tx, case.number) for code in list_forms_to_redo(entry)}
-    return bool(affected) and not affected.isdisjoint(loaders.load_for_case(tx, case).due)
 
 
 def list_unconfirmed_errors(documents: Iterable[str]) -> list[Fault]:

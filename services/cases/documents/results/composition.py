@@ -5,6 +5,7 @@ from __future__ import annotations
 import uuid
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from decimal import Decimal
 from typing import Any
 
 from chassis.domain.name_comparison import is_same_name
@@ -39,6 +40,7 @@ from services.cases.documents.results.domain import Content, HoldingCompany, Res
 from services.cases.documents.results.edits import Edits
 from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.licences.approval import Approval
+from services.cases.documents.results.money_format import number_in
 from services.cases.documents.results.particulars import Particulars, Received
 from services.cases.documents.results.payee import Payee, find_payee
 from services.cases.documents.results.payments import may_have_paid, states_amount
@@ -129,6 +131,17 @@ class Draft:
         """Whether the officer has entered an amount to pay. A licence's amount, such as a capital, is none."""
         basis = self.basis
         return (basis.may_pay or basis.compares_payments) and states_amount(basis.plan, self.content)
+
+    @property
+    def amounts(self) -> dict[str, Decimal]:
+        """The amounts that the office has entered or computed, by their pointers in the approval."""
+        amounts = {}
+        if self.entries.edits and self.entries.edits.payment:
+            amounts["/result/payment/amount"] = Decimal(self.entries.edits.payment.amount)
+        for name in select_amounts(self.basis.plan.granted):
+            if amount := number_in(self.entries.granted.get(name)):
+                amounts[f"/granted/{name}"] = amount
+        return amounts
 
 
 def load_basis(tx: Transaction, found: cases.LoadedCase, approval: Approval, decision: str = "approved") -> Basis:

@@ -150,20 +150,9 @@ def prevent_replacement(tx: Transaction, handed_in: Sequence[Attachment], approv
     newer = [
         file for file in handed_in if file.document == approved.document and file.created_at >= approved.created_at
     ]
-    _settle_unchecked(tx, newer, "/result/digest")
-
-
-def prevent_late_photo(tx: Transaction, case: Case, item: ServiceItem) -> None:
-    """Do the same as `prevent_replacement` for a certificate that is approved without a photo."""
-    document = printed_in(item.description)
-    handed_in = store.list_of_case(tx.session, tx.ciphers.files, case.number)
-    _settle_unchecked(tx, [file for file in handed_in if file.document == document], f"/documents/{document}")
-
-
-def _settle_unchecked(tx: Transaction, photos: Sequence[Attachment], pointer: str) -> None:
-    for file in photos:
+    for file in newer:
         if file.status == files.RECEIVED:
-            raise InvalidInput([Fault(pointer=pointer, rule="photoUnchecked", value=True)])
+            raise InvalidInput([Fault(pointer="/result/digest", rule="photoUnchecked", value=True)])
         if file.status == files.UPLOADING:
             store.abandon(tx.session, file.id)
 

@@ -10,7 +10,6 @@ from typing import Any, Final
 from chassis.domain.responses.cases import CaseView
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
-from onehall.contracts.approval_warnings import ALL_WARNINGS
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.events import CaseSubmitted
 from services.cases.casework.one_step_decision import decide_at_once
@@ -24,7 +23,6 @@ from services.cases.core.views import case_view
 from services.cases.documents.requirements.ways import Facts
 from services.cases.filing.automatic import checks
 from services.cases.filing.automatic.listing import Listing, claim_listing
-from services.cases.rules.workflow import renewal
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.permissions import ANY_VERSION
 from services.cases.rules.workflow.states import OFFICER
@@ -69,7 +67,7 @@ def _approve(tx: Transaction, case: Case, granted: Mapping[str, Any], grounds: G
     officer = replace(
         SYSTEM, channel=case.channel, roles=(OFFICER,), department=case.department, successors=tx.places.successors
     )
-    details = {"granted": dict(granted), "confirmed": [ALL_WARNINGS], "newer": renewal.ASK}
+    details = {"granted": dict(granted)}
     grounds = replace(grounds, values=dict.fromkeys(granted, Ground(Source.LIST)))
     deciding = replace(tx, actor=officer, automatic_grounds=grounds)
     return decide_at_once(deciding, case.number, "accept_and_approve", details=details, versions=ANY_VERSION)

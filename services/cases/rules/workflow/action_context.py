@@ -64,9 +64,8 @@ class Details:
 
     `to` is a department, a step or a colleague's account, depending on the action. `tracking` is the tracking number of
     a letter or parcel. `seen` are documents whose originals staff have seen. If `seen` is given, no other document may
-    be missing. `with_photo` says that a case is approved only if the photo that its certificate shows is there. `newer`
-    says what happens to a certificate of a later application (`certificate_replacement_rules`). `granted` is what the
-    result says besides the applicant's answers, or None if the actor does not know of it (`results.granted_fields`).
+    be missing. `newer` says what happens to a certificate of a later application (`certificate_replacement_rules`).
+    `granted` is what the result says besides the applicant's answers (`results.granted_fields`).
     `appointment` is the one for which a case is suspended. `on_paper` says that staff have seen what a step asks the
     applicant to upload.
     """
@@ -80,7 +79,6 @@ class Details:
     papers: tuple[Paper, ...] = ()
     tracking: str | None = None
     seen: tuple[str, ...] | None = None
-    with_photo: bool = False
     newer: str | None = None
     granted: Mapping[str, Any] | None = None
     result: Mapping[str, Any] | None = None
@@ -88,7 +86,7 @@ class Details:
     appointment: Appointment | None = None
     on_paper: bool = False
     confirmed: tuple[str, ...] | None = None
-    """The warnings that the officer has confirmed. With a list, even an empty one, any other stops an approval."""
+    """The warnings that the officer has confirmed. Any other stops an approval."""
     confirmed_reason: str | None = None
     confirmations: tuple[str, ...] | None = None
     """The forms whose statements the applicant has ticked with a correction."""

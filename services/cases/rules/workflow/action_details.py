@@ -29,7 +29,6 @@ _OTHERS: Final = (
     "until",
     "for_whom",
     "seen",
-    "with_photo",
     "newer",
     "confirmed",
     "confirmed_reason",
@@ -61,16 +60,12 @@ def read(raw: object) -> Details:
         raise InvalidInput([validation.field_error(f"/{name}", "additionalProperties", False) for name in unknown[:10]])
     codes = {name: validation.require_text(raw.get(name), f"/{name}", MAX_CODE) for name in _CODES}
     papers, seen = _papers(raw.get("papers")), _document_codes(raw.get("seen"), "/seen")
-    if raw.get("result") is not None:
-        # whoever has seen the draft is asked all that a page asks
-        raw = {"granted": {}, "confirmed": []} | {name: value for name, value in raw.items() if value is not None}
     return Details(
         missing=_missing(raw.get("missing")),
         until=_day(raw.get("until")),
         papers=papers,
         for_whom=raw.get("for_whom"),
         seen=seen,
-        with_photo=raw.get("with_photo") is True,
         newer=_newer(raw.get("newer")),
         confirmed=_confirmed(raw.get("confirmed")),
         confirmed_reason=validation.require_text(raw.get("confirmed_reason"), "/confirmed_reason", validation.MAX_NOTE),

@@ -32,7 +32,7 @@ KEEP: Final = "keep"
 REPLACE: Final = "replace"
 NEWER: Final = (ASK, KEEP, REPLACE)
 """What an approval does if the applicant has a certificate of a later application already: nothing, because the officer
-has to be asked; keep that one valid; or replace it. Without a choice it is kept."""
+has to be asked; keep that one valid; or replace it. Without a choice it asks."""
 
 
 class Term(NamedTuple):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from chassis.domain.responses.result_drafts import ANSWER_ABOUT_OTHER, ANSWER_AT_COUNTER
 from chassis.domain.withholding import OF_APPROVAL, is_reply
 from onehall.contracts.actors import is_company
-from onehall.contracts.errors import InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.core.for_whom.domain import Relation
 from services.cases.core.information_requests import may_be_information_request, require_withholding
 from services.cases.core.transaction import Transaction
@@ -32,7 +32,11 @@ def require_answer(tx: Transaction, draft: Draft) -> None:
 def settle_withholding(tx: Transaction, draft: Draft, sent: str | None) -> str | None:
     """Return what an approval withholds. A reply grants no money: an amount would reach the table of payments."""
     if sent is None:
-        return _repeat_withholding(draft)
+        if repeated := _repeat_withholding(draft):
+            return repeated
+        if not may_be_information_request(tx, draft.basis.case):
+            return None
+        raise InvalidInput([Fault(pointer="/withholding", rule="withholdingNeeded", value=True)])
     withholding = require_withholding(tx, draft.basis.case, sent, OF_APPROVAL)
     if is_reply(withholding) and draft.content.particulars and draft.content.particulars.payment:
         raise InvalidInput([make_fault("payment/amount", "notEditable")])
@@ -40,7 +44,7 @@ def settle_withholding(tx: Transaction, draft: Draft, sent: str | None) -> str |
 
 
 def _repeat_withholding(draft: Draft) -> str | None:
-    """A client that does not know the question repeats the reply of a reopened case. It keeps remedy and readers."""
+    """The unchanged reply of a reopened case keeps its remedy and its readers."""
     if draft.basis.last_approval is None:
         return None
     _, last = draft.basis.last_approval

@@ -15,8 +15,8 @@ from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.domain import printed_in
 from services.cases.documents.results import photos
-from services.cases.documents.results.client import Client
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
 from services.cases.documents.results.drafts import (
     payment_consistency,
@@ -29,76 +29,74 @@ from services.cases.documents.results.drafts.licence_warnings import list_change
 from services.cases.documents.results.edits import Edits, make_fault, read_edits
 from services.cases.documents.results.granted_fields import require_granted
 from services.cases.documents.results.money_format import number_in
+from services.cases.rules.workflow import renewal
 from services.cases.rules.workflow.action_context import Details
 
 
-def complete(tx: Transaction, basis: Basis, sent: Details, client: Client, note: str | None) -> Draft:
-    """Return the result of an approval, or raise `InvalidInput`. Without a draft, nothing but `granted` is asked."""
-    if not client.has_seen_draft:
-        granted = require_granted(tx, basis.case, basis.plan, sent, client)
-        return compose(tx, basis, Entries(granted, _keep_restrictions(tx, basis, sent, client), note, sent.newer))
+def complete(tx: Transaction, basis: Basis, sent: Details, note: str | None) -> Draft:
+    """Return the result of an approval, or raise `InvalidInput`. Leaving out `result` is the same as editing
+    nothing."""
     shown = proposal.propose(tx, basis)
     entered = sent.result or {}
-    _require_unchanged(tx, shown, entered.get("digest"), client)
+    _require_unchanged(tx, shown, sent.result)
     edits = _read_valid(tx, shown, entered)
     asked = proposal.list_asked(tx, shown)
-    if client.is_page and basis.is_answer and sent.withholding == NOT_APPLICABLE and asked["concerned"] == "folded":
+    if basis.is_answer and sent.withholding == NOT_APPLICABLE and asked["concerned"] == "folded":
         # The draft took the enquiry for a request for government information, which anybody may read.
         asked["concerned"] = "required"
-    faults = list(_list_entry_faults(tx, shown, asked, edits, client))
+    if sent.result is None and edits.payment and asked["payment"] != "no":
+        # The amount of a reopened case may be the very error, so only somebody who has read it repeats it.
+        asked["payment"] = "required"
+        edits = replace(edits, payment=None)
+    faults = list(_list_entry_faults(tx, shown, asked, edits))
     try:
-        granted = require_granted(tx, basis.case, basis.plan, sent, client)
+        granted = require_granted(tx, basis.case, basis.plan, sent.granted or {})
     except InvalidInput as error:
         raise InvalidInput([*error.faults, *faults]) from error
-    is_named = _names_last_day(basis, sent, client)
+    is_named = _names_last_day(tx, basis, sent.granted or {}, edits)
     if VALID_UNTIL in granted or (is_named and "valid_until" not in entered):
         edits = replace(edits, valid_until=None)
     elif "until" in basis.plan.granted_days and not is_named:
         edits = replace(edits, valid_until=reopened.find_last_day(tx, shown))
     if edits.payment:
         payment = payment_consistency.add_missing_month(edits.payment, granted)
-        faults += payment_consistency.list_contradictions(payment, granted, client)
+        faults += payment_consistency.list_contradictions(payment, granted)
         edits = replace(edits, payment=payment)
-    draft = compose(tx, basis, Entries(granted, edits, note, sent.newer))
-    if faults := [*_list_change_faults(tx, draft, edits), *faults]:
+    draft = compose(tx, basis, Entries(granted, edits, note, sent.newer or renewal.ASK))
+    if faults := [*_list_change_faults(tx, draft, edits), *faults, *_list_amount_faults(draft)]:
         raise InvalidInput(faults)
     return draft
 
 
-def _require_unchanged(tx: Transaction, shown: Draft, seen_digest: object, client: Client) -> None:
+def complete_automatically(tx: Transaction, basis: Basis, sent: Details) -> Draft:
+    """Nobody reads the draft, so nothing is asked. The checks in `filing.automatic` take the place of the entries."""
+    granted = require_granted(tx, basis.case, basis.plan, sent.granted or {})
+    draft = compose(tx, basis, Entries(granted, newer=renewal.ASK))
+    if faults := list(_list_amount_faults(draft)):
+        raise InvalidInput(faults)
+    return draft
+
+
+def _require_unchanged(tx: Transaction, shown: Draft, entered: Mapping[str, Any] | None) -> None:
     digest = proposal.make_digest(shown)
-    if seen_digest == digest:
-        # The draft had no photo. A program may read it first, and approve when the photo has come.
-        return
-    handed_in = attachments.list_of_case(tx.session, tx.ciphers.files, shown.basis.case.number)
-    photo = photos.find_draft_photo(handed_in, shown.result, shown.basis.item)
-    if photo is None or seen_digest != proposal.add_photo(digest, photo):
+    # A program may read a draft that has no photo yet, and approve when the photo has come.
+    digests = [digest]
+    if printed_in(shown.basis.item.description):
+        handed_in = attachments.list_of_case(tx.session, tx.ciphers.files, shown.basis.case.number)
+        if photo := photos.find_draft_photo(handed_in, shown.result, shown.basis.item):
+            digests.append(proposal.add_photo(digest, photo))
+            photos.prevent_replacement(tx, handed_in, photo)
+    if entered is not None and entered.get("digest") not in digests:
         raise InvalidInput([make_fault("digest", "draftChanged")])
-    if client.is_page:
-        photos.prevent_replacement(tx, handed_in, photo)
 
 
-def _keep_restrictions(tx: Transaction, basis: Basis, sent: Details, client: Client) -> Edits | None:
-    """A client that knows no drafts must not widen what an officer has granted before the case was reopened."""
-    if basis.last_approval is None:
-        return None
-    shown = proposal.propose(tx, basis)
-    # The amount may be the very error, and such a client could not correct it.
-    last = replace(shown.entries.edits or Edits(), payment=None)
-    if _names_last_day(basis, sent, client):
-        return replace(last, valid_until=None)
-    return replace(last, valid_until=reopened.find_last_day(tx, shown))
-
-
-def _names_last_day(basis: Basis, sent: Details, client: Client) -> bool:
+def _names_last_day(tx: Transaction, basis: Basis, granted: Mapping[str, Any], edits: Edits) -> bool:
     """Return whether `granted` decides the last day. A null lifts an earlier one, and so does an officer who empties
-    the prefilled field on our page. A program that leaves the day out has not decided anything."""
-    if sent.granted is None:
-        return False
-    if client.is_department_system and VALID_UNTIL in sent.granted:
+    the prefilled field. Whoever leaves the day out has not decided anything."""
+    if tx.actor.program is not None and VALID_UNTIL in granted:
         return True
     field = basis.plan.granted_days.get("until")
-    return field is not None and (client.is_page or field in sent.granted)
+    return field in granted or field in edits.emptied
 
 
 def _read_valid(tx: Transaction, shown: Draft, sent: Mapping[str, Any]) -> Edits:
@@ -108,21 +106,14 @@ def _read_valid(tx: Transaction, shown: Draft, sent: Mapping[str, Any]) -> Edits
     return replace(edits, values={**edits.values, **values, **removed})
 
 
-def _list_entry_faults(
-    tx: Transaction, shown: Draft, asked: AskedEntries, edits: Edits, client: Client
-) -> Iterator[Fault]:
+def _list_entry_faults(tx: Transaction, shown: Draft, asked: AskedEntries, edits: Edits) -> Iterator[Fault]:
     for name, asking in asked.items():
         if asking == "no" and getattr(edits, name) != getattr(shown.entries.edits, name):
             yield make_fault(name, "notEditable")
     yield from _list_missing(asked, edits)
-    if edits.payment:
-        yield from _list_excess(shown.basis, Decimal(edits.payment.amount))
-        # Released API clients may leave the month out.
-        if client.is_page and edits.payment.period != "once" and not edits.payment.first_month:
-            yield make_fault("payment/first_month", "paymentStart")
-    # A reopened case may repeat a day that has passed. API clients must meet no new refusal for that.
-    is_repeated = edits.valid_until == (shown.entries.edits or Edits()).valid_until
-    if edits.valid_until and (client.is_page or not is_repeated):
+    if edits.payment and edits.payment.period != "once" and not edits.payment.first_month:
+        yield make_fault("payment/first_month", "paymentStart")
+    if edits.valid_until:
         today = shown.result.issued_on
         earliest = max(today, shown.result.valid_from or today)
         if edits.valid_until < earliest:
@@ -131,12 +122,21 @@ def _list_entry_faults(
         yield make_fault("checked", "draftChecked")
 
 
-def _list_excess(basis: Basis, amount: Decimal) -> Iterator[Fault]:
+def _list_amount_faults(draft: Draft) -> Iterator[Fault]:
+    amounts = draft.amounts
+    yield from payment_consistency.list_wrong_parts(list(amounts.values()), draft.entries.granted)
+    # Of several amounts, one may be a total of costs, which is rightly above what was applied for.
+    if amounts:
+        pointer = min(amounts, key=amounts.__getitem__)
+        yield from _list_excess(draft.basis, pointer, amounts[pointer])
+
+
+def _list_excess(basis: Basis, pointer: str, amount: Decimal) -> Iterator[Fault]:
     for name, question in basis.item.form.questions.items():
         if question.schema.get(LIMITS_PAYMENT):
             limit = number_in(basis.answers.get(name))
             if limit is not None and amount > limit:
-                yield make_fault("payment/amount", AT_MOST, f"{limit:.2f}")
+                yield Fault(pointer=pointer, rule=AT_MOST, value=f"{limit:.2f}")
 
 
 def _list_missing(asked: AskedEntries, edits: Edits) -> Iterator[Fault]:

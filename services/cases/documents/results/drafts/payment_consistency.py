@@ -6,7 +6,7 @@ The fields are recognised by their names, because services and running cases kee
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from math import ceil
@@ -14,7 +14,6 @@ from typing import Any, Final
 
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault
-from services.cases.documents.results.client import Client
 from services.cases.documents.results.edits import make_fault
 from services.cases.documents.results.granted_fields import POINTER
 from services.cases.documents.results.particulars import Payment
@@ -39,20 +38,22 @@ def add_missing_month(payment: Payment, granted: Mapping[str, Any]) -> Payment:
     return payment
 
 
-def list_contradictions(payment: Payment, granted: Mapping[str, Any], client: Client) -> Iterator[Fault]:
+def list_contradictions(payment: Payment, granted: Mapping[str, Any]) -> Iterator[Fault]:
     months = _read_count(granted, _MONTHS)
     if months and payment.first_month:
         last_month = _add_months(payment.first_month, months - 1)
         if payment.last_month != last_month:
             yield make_fault("payment/last_month", "paymentMonths", last_month)
-    # These two checks estimate, so they refuse no API client.
-    if not client.is_page:
-        return
     days = _read_count(granted, _DAYS)
     if days and not _fits_days(payment, days):
         yield make_fault("payment/last_month", "paymentDays", days)
-    if not _adds_up(str(granted.get(_PARTS, "")), Decimal(payment.amount)):
-        yield Fault(pointer=f"{POINTER}/{_PARTS}", rule="paymentParts", value=payment.amount)
+
+
+def list_wrong_parts(amounts: Sequence[Decimal], granted: Mapping[str, Any]) -> Iterator[Fault]:
+    """If a result has several amounts, the parts may be those of any."""
+    parts = str(granted.get(_PARTS, ""))
+    if amounts and not any(_adds_up(parts, amount) for amount in amounts):
+        yield Fault(pointer=f"{POINTER}/{_PARTS}", rule="paymentParts", value=f"{amounts[0]:.2f}")
 
 
 def _read_count(granted: Mapping[str, Any], name: str) -> int:

@@ -16,7 +16,6 @@ from services.cases.documents.results import domain, views
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
 from services.cases.documents.results.drafts import reopened, stated_values
 from services.cases.documents.results.licences.on_paper import ENDED_NUMBER
-from services.cases.rules.online_forms import is_on_pages
 
 
 def propose(tx: Transaction, basis: Basis) -> Draft:
@@ -69,7 +68,7 @@ def _ask_payment(tx: Transaction, draft: Draft) -> Asking:
     # a reopened case repeats its amount, whatever an editor has said since
     if draft.entries.edits and draft.entries.edits.payment:
         return "folded"
-    if is_on_pages(tx.actor) and may_be_information_request(tx, draft.basis.case):
+    if may_be_information_request(tx, draft.basis.case):
         return "no"
     return "folded" if draft.basis.compares_payments and draft.result.form == domain.DECISION else "no"
 
@@ -86,7 +85,7 @@ def _ask_concerned(tx: Transaction, basis: Basis) -> Asking:
     if concerns == "other":
         # the child or employee in the form may be that other person
         return "required" if basis.for_whom.relation in (Relation.CHILD, Relation.EMPLOYEE) else "named"
-    if basis.is_answer and is_on_pages(tx.actor) and not may_be_information_request(tx, basis.case):
+    if basis.is_answer and not may_be_information_request(tx, basis.case):
         # Only the officer sees another person's name in an upload or in free text, and access depends on it.
         return "required"
     is_settled = concerns == "applicant" or is_listed(tx.catalogue, basis.item)

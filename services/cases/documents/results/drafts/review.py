@@ -26,8 +26,7 @@ _NOTES: Final = frozenset(
 )
 
 
-def is_note(warning: str) -> bool:
-    """The draft shows such a warning, so only those who approve without a draft confirm it."""
+def _is_note(warning: str) -> bool:
     return warning.partition(":")[0] in _NOTES
 
 
@@ -38,7 +37,7 @@ def list_notes(tx: Transaction, draft: Draft) -> list[str]:
         found += list_licence_warnings(tx, draft)
     if basis.approval.holder_warning:
         found.append(basis.approval.holder_warning)
-    return [*filter(is_note, found), *list_answer_notes(tx, draft)]
+    return [*filter(_is_note, found), *list_answer_notes(tx, draft)]
 
 
 def needs_check(tx: Transaction, draft: Draft, notes: list[str]) -> bool:

@@ -6,7 +6,7 @@ from gateway.i18n import CATALOGUES
 from onehall.contracts import approval_warnings
 from services.cases.core.grounds.domain import Check, DocumentProof, Outcome, Source
 
-NO_WARNINGS = ("POINTER", "REASON", "PRINT_REASON", "ALL_WARNINGS")
+NO_WARNINGS = ("POINTER", "IN_FORM", "REASON", "PRINT_REASON", "ALL_WARNINGS")
 WARNINGS = [
     kind
     for name, kind in vars(approval_warnings).items()
