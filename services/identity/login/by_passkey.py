@@ -21,6 +21,7 @@ from onehall.contracts.actors import CHANNELS
 from onehall.contracts.errors import Fault, InvalidInput, SignInRefused
 from services.identity.authentication.auth_factors import store
 from services.identity.authentication.auth_factors.domain import PASSKEY, PendingSignIn, amr_after
+from services.identity.authentication.auth_factors.passkey_cbor import require_plain_assertion
 from services.identity.authentication.auth_factors.passkeys import (
     SIGN_IN,
     begin_ceremony,
@@ -153,6 +154,7 @@ def _verified(tx: Transaction, begun: Any, credential: str) -> _Proved:
     if row is None or begun.subject not in (None, row.subject) or not _is_handle(parsed, row, begun):
         raise SignInRefused
     try:
+        require_plain_assertion(parsed)
         proved = verify_authentication_response(
             credential=parsed,
             expected_challenge=bytes(begun.challenge),

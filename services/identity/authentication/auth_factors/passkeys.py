@@ -36,6 +36,7 @@ from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.auth_factors import enrolment, store
 from services.identity.authentication.auth_factors.domain import MAX_PASSKEYS
+from services.identity.authentication.auth_factors.passkey_cbor import require_plain_attestation
 from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner, require_fresh_owner
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.core.accounts.domain import Account
@@ -135,6 +136,7 @@ def verify_and_save(tx: Transaction, begun: Any | None, subject: str, new: NewPa
         raise _not_accepted()
     parsed = parse(new.credential)
     try:
+        require_plain_attestation(parsed)
         verified = verify_registration_response(
             credential=parsed,
             expected_challenge=bytes(begun.challenge),

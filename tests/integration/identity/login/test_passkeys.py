@@ -5,6 +5,7 @@ import secrets
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
+import cbor2
 import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
 from sqlalchemy import text
@@ -200,6 +201,30 @@ def test_a_malformed_credential_is_refused(owner, credential):
     refused(owner.finish, owner.begin()["ceremony"], credential)
     with pytest.raises(InvalidInput):
         owner.finish_adding(owner.begin_adding()["ceremony"], credential)
+
+
+SHARED = [cbor2.CBORTag(28, [1, 2, 3, 4]), cbor2.CBORTag(29, 0)]
+"""A list, and a reference to it. Encoded again without the reference, it has the same length."""
+TAGGED = {"a shared reference": SHARED, "another tag": cbor2.CBORTag(2, b"\x01" * 9)}
+
+
+@pytest.mark.parametrize("tagged", TAGGED.values(), ids=TAGGED)
+def test_cbor_with_tags_is_refused_wherever_it_stands(owner, tagged):
+    extensions = cbor2.dumps({"x": tagged})
+    for forged in ({"attestation": {"x": tagged}}, {"public": {9: tagged}}, {"extensions": extensions}):
+        begun = owner.begin_adding()
+        with pytest.raises(InvalidInput):
+            owner.finish_adding(begun["ceremony"], Authenticator(HOST, ORIGIN).create(begun["options"], **forged))
+    refused(owner.sign_in, extensions=extensions)
+
+
+def test_a_passkey_with_plain_extensions_is_accepted(owner):
+    extensions = cbor2.dumps({"credProtect": 2})
+    owner.key = Authenticator(HOST, ORIGIN)
+    begun = owner.begin_adding()
+    owner.finish_adding(begun["ceremony"], owner.key.create(begun["options"], extensions=extensions))
+    owner.sign_in(extensions=extensions)
+    assert len(owner.stored_passkeys) == 2
 
 
 @pytest.mark.attack("a passkey's response is replayed, guessed, late, or for another account")
