@@ -296,6 +296,7 @@ class Page:
             has_app=settings.has_app,
             phone_hours=branding.phone_hours,
             idle=idle,
+            may_have_session=status >= 400 and bool(self.cookies.read(self.request, self.channel.cookie)),
             style=phone_style if self.channel is APP_CHANNEL else style,
             tour=find_tour_bar(self.request),
             **values,

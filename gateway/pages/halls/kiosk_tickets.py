@@ -17,6 +17,7 @@ from gateway.auth.sessions import KIOSK_HALL, KIOSK_PAIRING, KIOSK_PAPER
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import cases
 from gateway.usecases.halls import find_hall
+from gateway.web.kiosk_sessions import abandon_sign_in, free_kiosk
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.actors import TICKETS_SCOPE, Actor
@@ -91,7 +92,9 @@ async def take_number(page: ThisPage) -> Response:
         return _unpair(page)
     paper = _known_paper(page.cookies.read(page.request, KIOSK_PAPER))
     qr = inline_svg(f"{page.state.settings.base_url}/tickets/{ticket['id']}")
-    return page.render(
+    # people walk away with their ticket, and most of them press nothing first
+    page.visitor = None
+    response = page.render(
         "halls/kiosk_ticket.html",
         hall=find_hall(hall),
         ticket=ticket,
@@ -99,6 +102,8 @@ async def take_number(page: ThisPage) -> Response:
         qr=qr,
         paper=paper,
     )
+    await free_kiosk(page.request, response)
+    return response
 
 
 def _known_paper(paper: str | None) -> str:
@@ -124,9 +129,11 @@ def _reason(page: Page, error: ServiceError) -> str:
 async def _ask(page: Page, kiosk: Actor, step: str, fault: str = "") -> Response:
     board = await page.rpc.call(cases.get_board, str(kiosk.hall))
     status = 409 if fault else 200
-    return page.render(
+    response = page.render(
         "halls/kiosk_lines.html", status, board=board, step=step, device=kiosk.subject, key=uuid4().hex, fault=fault
     )
+    abandon_sign_in(page.request, response)
+    return response
 
 
 def paired_kiosk(page: Page) -> Actor | None:

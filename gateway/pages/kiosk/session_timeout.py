@@ -2,26 +2,21 @@
 
 from __future__ import annotations
 
-import logging
 from typing import Final
 
 from fastapi import Request
 from starlette.responses import RedirectResponse, Response
 
-from gateway.auth.sessions import KIOSK, KIOSK_COOKIES
 from gateway.http.head_requests import is_head
 from gateway.http.lazy_routes import Router
-from gateway.rpc.calls import InternalError
 from gateway.web.csrf_and_security_headers import is_cross_site
 from gateway.web.error_handlers import error_response
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FIRST_PAGE
 from gateway.web.kiosk_redirects import Next, page_at_kiosk
+from gateway.web.kiosk_sessions import free_kiosk
 from gateway.web.page import ThisPage
 from gateway.web.problems import CROSS_SITE
 from gateway.web.state import get_state
-from onehall.contracts.errors import ServiceUnavailable
-
-log = logging.getLogger(__name__)
 
 router = Router(prefix="/kiosk")
 
@@ -74,21 +69,7 @@ async def end_by_itself(request: Request) -> Response:
 
 @router.post("/end")
 async def end(request: Request) -> Response:
-    """End the session, and delete all data of this person from the kiosk's browser, including their language.
-
-    The gateway does not ask `identity` first who it is. So the browser forgets the session even while `identity` is
-    down.
-    """
-    state = get_state(request)
-    response = RedirectResponse(FIRST_PAGE, 303, {"Clear-Site-Data": '"storage"'})
-    secret = state.cookies.read(request, KIOSK)
-    if secret:
-        try:
-            await state.web_sessions.end(secret)
-        except (ServiceUnavailable, InternalError):
-            log.warning(
-                "`identity` could not end a kiosk's session; the kiosk has forgotten it, and it expires by itself"
-            )
-    for name in KIOSK_COOKIES:
-        state.cookies.delete(response, name)
+    """The gateway does not ask `identity` first who is signed in, so this works while `identity` is down."""
+    response = RedirectResponse(FIRST_PAGE, 303)
+    await free_kiosk(request, response)
     return response

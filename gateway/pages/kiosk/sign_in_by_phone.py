@@ -15,6 +15,7 @@ from gateway.auth.sessions import KIOSK, KIOSK_CODE
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import identity
 from gateway.web.kiosk_redirects import Next, page_at_kiosk, sign_in_for
+from gateway.web.kiosk_sessions import end_session
 from gateway.web.masking import mask
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
@@ -51,6 +52,7 @@ async def send_code(page: ThisPage) -> Response:
         return _form(page, onward, phone, page.translate("kiosk.too-many-codes", minutes=minutes), 429)
     response = RedirectResponse("/kiosk/sign-in/code", 303)
     _store_in_cookie(page, response, {"challenge": challenge, "phone": mask(phone.replace(" ", "")), "next": onward})
+    await end_session(page.request, response)
     return response
 
 

@@ -15,6 +15,7 @@ from gateway.pages.kiosk.start import name_of
 from gateway.rpc.methods import identity
 from gateway.web.kiosk_idle_timeout import FIRST_PAGE
 from gateway.web.kiosk_redirects import page_at_kiosk
+from gateway.web.kiosk_sessions import end_session
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.errors import ServiceUnavailable
@@ -30,7 +31,10 @@ SLOWER_SECONDS: Final = 5
 @router.post("/start")
 async def start_waiting(page: ThisPage) -> Response:
     onward = page_at_kiosk(text_in(await page.form(), "next"))
-    return redirect_to_wait(page, await request_authorization(page), onward)
+    response = redirect_to_wait(page, await request_authorization(page), onward)
+    # the page that waits has no idle timeout, and each of its reloads would prolong an earlier session
+    await end_session(page.request, response)
+    return response
 
 
 async def request_authorization(page: Page) -> dict[str, Any]:

@@ -13,6 +13,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.halls.kiosk_tickets import paired_kiosk
 from gateway.pages.home import index
 from gateway.web.kiosk_idle_timeout import FIRST_PAGE
+from gateway.web.kiosk_sessions import abandon_sign_in
 from gateway.web.page import Page, ThisPage
 
 router = Router(prefix="/kiosk")
@@ -47,6 +48,7 @@ async def show_start(page: ThisPage, filters: index.Filters, place: Words = "", 
         valid_halls=halls,
         is_paired=paired_kiosk(page) is not None,
     )
+    abandon_sign_in(page.request, response)
     if own:
         # set at each visit, or it would expire after a year
         page.cookies.set(response, KIOSK_HALL, own["code"], LANGUAGE_SECONDS)

@@ -17,7 +17,7 @@ from gateway.i18n import CATALOGUES
 from onehall.contracts.errors import ServiceUnavailable
 from services.cases.hall_queue import line_schedule, store
 from tests.support.checks.openapi_conformance import Description
-from tests.support.gateway.channels import session_of
+from tests.support.gateway.channels import deleted_cookies, session_of
 from tests.support.gateway.city import named, set_city
 from tests.support.gateway.fakes import GatewayClient, make_gateway_client
 from tests.support.gateway.openapi_calls import Calls, Person, api_document
@@ -41,10 +41,11 @@ class Hall:
     def staff(self, channel: str | None, **claims: Any) -> GatewayClient:
         rpc = Calls(self.database, get_web_session=session_of(channel or "web", **claims))
         rpc.answers["rating.get_said"] = ServiceUnavailable("rating")
+        rpc.answers["identity.end_web_session"] = None
         client = make_gateway_client(rpc)
         client.cookies.set("onehall_language", "en")
         if channel:
-            client.cookies.set({"hall": "onehall_hall", "web": "onehall_web"}[channel], "s-1")
+            client.cookies.set(f"onehall_{channel}", "s-1")
         return client
 
     def pairing_code(self) -> str:
@@ -219,3 +220,13 @@ def test_long_waits_reach_the_halls_staff_its_page_and_the_department(hall: Hall
     for department, is_concerned in (("market-regulation", True), ("civil-affairs", False)):
         head = hall.staff("web", roles=["officer", "supervisor"], department=department)
         assert ("Shorten the wait for “Businesses”" in words(head.get("/work/mend?month=2026-11"))) is is_concerned
+
+
+def test_taking_a_number_signs_out_whoever_is_signed_in(hall: Hall) -> None:
+    kiosk = hall.staff("kiosk")
+    kiosk.post("/kiosk/pairing", data={"code": hall.pairing_code()})
+    assert "is signed in" in kiosk.get("/kiosk/ticket").text
+    ticket = kiosk.post("/kiosk/ticket", data={"line": "A", "key": "1"})
+    assert "A001" in words(ticket)
+    assert "onehall_kiosk" in deleted_cookies(ticket)
+    assert "oh-kiosk__person" not in ticket.text

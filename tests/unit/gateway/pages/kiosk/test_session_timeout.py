@@ -3,6 +3,7 @@ open."""
 
 from __future__ import annotations
 
+import json
 import re
 from typing import Any
 
@@ -119,3 +120,34 @@ def test_home_page_times_out_only_to_reset_the_language() -> None:
     assert gateway.get("/kiosk/", headers=PAGE).headers["refresh"] == f"{SECONDS}; url=/kiosk/timeout"
     gateway.get("/kiosk/timeout", headers=PAGE)
     assert "refresh" not in gateway.get("/kiosk/", headers=PAGE).headers
+
+
+def test_no_screen_with_a_session_looks_free() -> None:
+    gateway = failing(ServiceUnavailable("cases"))
+    english = PAGE | {"Accept-Language": "en"}
+    assert "<h1>张* is signed in</h1>" in gateway.get("/kiosk/", headers=english).text
+    for failed in ("/kiosk/cases", "/kiosk/caes", f"/kiosk/?place={'a' * 201}"):
+        page = gateway.get(failed, headers=english)
+        assert "Somebody is signed in" in page.text
+        assert_times_out(page)
+    assert "signed in" not in make_gateway_client(FakeRpc()).get("/kiosk/caes", headers=english).text
+
+
+@pytest.mark.parametrize("cookie", ["onehall_kiosk_wait", "onehall_kiosk_code"])
+def test_the_home_page_forgets_a_sign_in_that_somebody_has_left(cookie: str) -> None:
+    _, gateway = at(cookie, {})
+    assert cookie in deleted_cookies(gateway.get("/kiosk/", headers=PAGE))
+
+
+@pytest.mark.parametrize("path", ["/kiosk/start", "/kiosk/sign-in"])
+def test_beginning_a_sign_in_ends_the_earlier_session(path: str) -> None:
+    codes = dict.fromkeys(("device_code", "user_code", "verification_uri", "verification_uri_complete"), "x")
+    answers = {
+        "identity.get_web_session": session_of("kiosk"),
+        "identity.begin_kiosk_sign_in": "challenge",
+        "identity.end_web_session": None,
+    }
+    rpc, gateway = at("onehall_kiosk", answers)
+    gateway.get("/kiosk/", headers=PAGE)
+    rpc.answers["identity.answer_protocol"] = {"body": json.dumps(codes | {"interval": 5, "expires_in": 600})}
+    assert "onehall_kiosk" in deleted_cookies(gateway.post(path, data={"phone": "13800000000"}, headers=PAGE))
