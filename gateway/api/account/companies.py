@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
+from fastapi import Query
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.account.company_schemas import (
@@ -18,6 +21,11 @@ from gateway.api.schemas import Id
 from gateway.rpc.methods import identity
 
 router = make_router("mandates")
+
+Confirmed = Annotated[
+    list[str] | None,
+    Query(max_length=10, description="the confirmed warnings. A representative who leaves gets `only-representative`"),
+]
 
 
 @router.get("/memberships", response_model=Memberships)
@@ -51,10 +59,12 @@ async def accept_membership(services: Services, actor: ActorOfKnownClient, membe
 
 
 @router.delete("/memberships/{membership:code}", status_code=204)
-async def end_membership(services: Services, actor: ActorOfKnownClient, membership: Id) -> Response:
+async def end_membership(
+    services: Services, actor: ActorOfKnownClient, membership: Id, confirmed: Confirmed = None
+) -> Response:
     """End a membership or an invitation: the caller's own, or one that they manage. Its tokens stop working within five
     minutes."""
-    await services.by(actor).call(identity.end_membership, membership)
+    await services.by(actor).call(identity.end_membership, membership, confirmed or [])
     return Response(status_code=204)
 
 

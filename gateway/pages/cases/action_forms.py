@@ -19,16 +19,15 @@ from gateway.pages.cases.held_licence import describe_restored
 from gateway.pages.documents.attachments import HANDED_IN, document_names, list_unused_wholes
 from gateway.pages.documents.evidence import fetched, list_disputed
 from gateway.pages.forms.repeating_groups import group_of
+from gateway.web import confirmed_warnings
 from gateway.web.page import text_in
+from onehall.contracts.action_warnings import DEEMED_ACCEPTED
+from onehall.contracts.approval_warnings import DEEMED_RENEWED
 from onehall.contracts.correction_reasons import OTHER, with_reason
 from onehall.contracts.questions import Form
 
 REASON: Final = "reason."
 """The prefix of the names of fields that say why a document is asked for again. Its code follows."""
-
-ASKS_SEEN: Final = "_asks_seen"
-"""The name of a hidden field in forms that show missing documents. If a form has this field, `cases` can ask whether
-staff have seen the originals. Without it, `cases` does not ask."""
 
 _THINGS: Final = {"document": "missing", "field": "missing_field", "text": "missing_text"}
 """The kinds of things that may be missing, each with the name of its checkboxes on the page. A thing is a document, a
@@ -100,9 +99,8 @@ class ActionForm:
     def read_details(self, posted: FormData) -> dict[str, Any]:
         """Return what was posted for the action, without the note, as `cases` takes it. `cases` checks the values."""
         details = {name: value for name, value in self.read_fields(posted).items() if value}
-        if self.accepts and ASKS_SEEN in posted:
-            # send an empty list, too: it says that staff have looked at the documents
-            details["seen"] = seen_in(posted)
+        if self.accepts and (seen := seen_in(posted)):
+            details["seen"] = seen
         if self.approves:
             details |= (
                 _of_certificate(posted) | result_edits.read_edits(posted) | approval_warnings.read_confirmed(posted)
@@ -197,7 +195,7 @@ class CorrectionForm(MissingForm):
         for thing in fields["missing"]:
             if "document" in thing and (reason := text_in(posted, REASON + thing["document"])[:64]):
                 thing["reason"] = reason
-        return fields
+        return fields | {"confirmed": confirmed_warnings.confirmed_in(posted)}
 
 
 class PapersForm(ActionForm):
@@ -223,27 +221,40 @@ class ReasonedForm(ActionForm):
     approval_error: str = "refusal.is-approval"
     """The error for a reason that only says "approved"."""
 
-    def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
-        consequences = [translate("refusal.objecting")]
-        if "renewal" in file and file["renewal"]["is_deemed_granted"]:
-            consequences.insert(0, translate("renewal.refusal", day=translate.day(file["renewal"]["last_day"])))
-        return consequences
+    def describe_warnings(self, file: CaseFile, translate: Catalogue) -> dict[str, str]:
+        """Return a sentence for each warning that `cases` will raise, by its code. The page confirms what it shows."""
+        return {}
 
-    def read_details(self, posted: FormData) -> dict[str, Any]:
-        return super().read_details(posted) | approval_warnings.read_refusal_confirmed(posted)
+    def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
+        return [translate("refusal.objecting")]
+
+    def read_fields(self, posted: FormData) -> dict[str, Any]:
+        return {"confirmed": confirmed_warnings.confirmed_in(posted)}
+
+
+def _describe_renewal_warning(file: CaseFile, translate: Catalogue) -> dict[str, str]:
+    if "renewal" not in file or not file["renewal"]["is_deemed_granted"]:
+        return {}
+    return {DEEMED_RENEWED: translate("renewal.refusal", day=translate.day(file["renewal"]["last_day"]))}
 
 
 class RefusalForm(ReasonedForm):
+    def describe_warnings(self, file: CaseFile, translate: Catalogue) -> dict[str, str]:
+        return _describe_renewal_warning(file, translate)
+
     def read_details(self, posted: FormData) -> dict[str, Any]:
         return super().read_details(posted) | withholding.OF_REFUSAL_PAGE.read(posted)
 
 
 class NonAcceptanceForm(ReasonedForm):
-    def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
-        consequences = [translate("case-notice.competent-office"), *super().list_consequences(file, translate)]
+    def describe_warnings(self, file: CaseFile, translate: Catalogue) -> dict[str, str]:
+        warnings = _describe_renewal_warning(file, translate)
         if "deemed_on" in file:
-            consequences.insert(0, translate("case-notice.deemed-warning", day=translate.day(file["deemed_on"])))
-        return consequences
+            warnings[DEEMED_ACCEPTED] = translate("case-notice.deemed-warning", day=translate.day(file["deemed_on"]))
+        return warnings
+
+    def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
+        return [translate("case-notice.competent-office"), *super().list_consequences(file, translate)]
 
 
 class ReopenForm(ReasonedForm):

@@ -8,7 +8,6 @@ from typing import Final
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
-from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.result_drafts import (
     ANSWER_ABOUT_OTHER,
     ANSWER_AT_COUNTER,
@@ -21,7 +20,6 @@ from gateway.web.page import Page, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.approval_warnings import (
     ABOVE_BALANCE,
-    DEEMED_RENEWED,
     DEREGISTERED,
     EARLIER_CASE,
     EFFECT_PROPOSED,
@@ -120,19 +118,6 @@ def read_confirmed(posted: FormData) -> dict[str, object]:
     if reason := text_in(posted, REASON):
         details[REASON] = reason
     return details
-
-
-def read_refusal_confirmed(posted: FormData) -> dict[str, object]:
-    return {"confirmed": _list_confirmed(posted)} if _FIELD in posted else {}
-
-
-def add_refusal_confirmed(fields: list[tuple[str, str]], file: CaseFile) -> list[tuple[str, str]]:
-    """The page of a refusal confirms what it says. Without the warning it posts an empty value, so that `cases` asks
-    again if the licence ends in the meantime."""
-    others = [field for field in fields if field[0] != _FIELD]
-    if "renewal" not in file:
-        return others
-    return [*others, (_FIELD, DEEMED_RENEWED if file["renewal"]["is_deemed_granted"] else "")]
 
 
 def _list_confirmed(posted: FormData) -> list[str]:

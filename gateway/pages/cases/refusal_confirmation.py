@@ -7,28 +7,22 @@ unless the note is worded as an approval: then staff have probably pressed the w
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any
 
 from starlette.datastructures import FormData
 
+from chassis.domain.approval_wording import READS_AS_APPROVAL, reads_as_approval
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
-from gateway.pages.cases import approval_warnings, second_officer_panel, withholding
+from gateway.pages.cases import second_officer_panel, withholding
 from gateway.pages.cases.action_forms import REASONED, RefusalForm, find_form
+from gateway.web import confirmed_warnings
 from gateway.web.confirm_page import fields_of, is_confirmed
 from gateway.web.page import text_in
-
-_APPROVAL: Final = re.compile(
-    r"(拟|擬|审核|審核|审查|審查|情况属实|情況屬實|材料齐全|材料齊全|符合条件|符合條件|予以)*"
-    r"(同意|批准|核准|准予|准许|准許|通过|通過|受理|没问题|沒問題|可以|好的?|ok|okay|yes|fine|agreed?|accept(ed)?"
-    r"|approved?|granted)"
-    r"(办理|辦理|受理|批准|许可|許可|通过|通過|申请|申請|发证|發證|了)*",
-    re.IGNORECASE,
-)
-_NO_LETTER: Final = re.compile(r"[\W_]+")
+from gateway.web.problems import describe_error
+from onehall.contracts.errors import Fault
 
 
 def note_in(posted: FormData, action: str) -> str:
@@ -55,13 +49,13 @@ def reasons_in(posted: FormData) -> list[tuple[str, str]]:
     return [(name, reason) for name in names if (reason := text_in(posted, name))]
 
 
-def reason_error(reason: str, translate: Catalogue, approval_error: str = "refusal.is-approval") -> str:
-    """Return an error message that says why staff cannot use this text as the reason of a refusal. Return an empty
-    string if they can."""
-    if not reason:
+def describe_reason_error(action: str, error: Fault, translate: Catalogue) -> str:
+    """Return why `cases` has not taken the reason, in the words of this action."""
+    if error["rule"] == READS_AS_APPROVAL:
+        return translate(REASONED[action].approval_error, reason=error["value"])
+    if error["rule"] == "required":
         return translate("refusal.reason-needed")
-    is_approval = _APPROVAL.fullmatch(_NO_LETTER.sub("", reason))
-    return translate(approval_error, reason=reason) if is_approval else ""
+    return describe_error(error, translate)
 
 
 def possible_in(file: CaseFile) -> Sequence[str]:
@@ -95,12 +89,14 @@ def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalog
     note = note_of_page(posted)
     is_shared = action in second_officer_panel.needed_for(file)
     is_asked_before = f"{action}.reason" in posted
-    hidden_fields = [pair for pair in fields_of(posted) if pair[0] not in ("note", "standard_text", f"{action}.reason")]
-    hidden_fields = approval_warnings.add_refusal_confirmed(hidden_fields, file)
+    replaced = ("note", "standard_text", f"{action}.reason", confirmed_warnings.FIELD)
+    hidden_fields = [pair for pair in fields_of(posted) if pair[0] not in replaced]
+    warnings = form.describe_warnings(file, translate)
+    hidden_fields += confirmed_warnings.make_fields(warnings)
     question = None
     if isinstance(form, RefusalForm):
         field = withholding.OF_REFUSAL_PAGE
-        is_unanswered = is_confirmed(posted) and field.marker in posted and not text_in(posted, field.name)
+        is_unanswered = is_confirmed(posted) and not text_in(posted, field.name)
         question = field.ask(file, posted, translate, translate("rule.withholdingNeeded") if is_unanswered else "")
         hidden_fields = [pair for pair in hidden_fields if pair[0] not in (field.name, field.marker)]
     return Refusal(
@@ -109,9 +105,9 @@ def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalog
         title=translate(f"refusal.sure-{worded_as}", name=translate.pick(file["case"]["item_name"])),
         readers=translate(f"refusal.told-{worded_as}"),
         # leave out an approval, since somebody who wrote one has pressed the wrong button
-        reason=note_in(posted, action) if is_asked_before else "" if reason_error(note, translate) else note,
+        reason=note_in(posted, action) if is_asked_before else "" if reads_as_approval(note) else note,
         fault=error,
-        ends=[translate(f"refusal.ends-{worded_as}"), *form.list_consequences(file, translate)],
+        ends=[translate(f"refusal.ends-{worded_as}"), *warnings.values(), *form.list_consequences(file, translate)],
         button=translate("second-officer.ask" if is_shared else f"refusal.yes-{worded_as}"),
         before=translate("second-officer.needed") if is_shared else "",
         texts=[each for each in file.get("texts", ()) if each["used_for"] in form.text_uses],

@@ -236,7 +236,6 @@ def _describe_actions(page: Page, file: CaseFile, posted: FormData, available: l
         "refuses_by": next((form.name for form in list_forms(Layout.CUSTOM, available) if form.name in REASONED), ""),
         "texts": file.get("texts", ()),
         "forms": [form.fill(file, page.translate, posted) for form in list_forms(Layout.FIELDS, available)],
-        "asks_seen": action_forms.ASKS_SEEN if file.get("unseen") else "",
         "plain": [form.name for form in list_forms(Layout.BUTTON, available) if form.name not in shown_elsewhere],
         "system": system,
     }

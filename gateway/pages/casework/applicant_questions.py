@@ -9,15 +9,17 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.pages.cases import action_forms, refusal_confirmation
+from gateway.pages.cases import refusal_confirmation
 from gateway.pages.cases.detail import show_page
 from gateway.pages.cases.question_thread import REPLY
 from gateway.pages.documents.attachments import are_refused, save_uploads, upload_error_text
 from gateway.rpc.methods import cases
-from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
+from gateway.web import confirmed_warnings
+from gateway.web.confirm_page import Confirmation, fields_of, render_confirmation
 from gateway.web.edit_conflicts import revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
+from onehall.contracts.action_warnings import NOTHING_LISTED
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
 from onehall.contracts.files import ANSWER_PHOTO
 
@@ -26,14 +28,6 @@ router = Router(prefix="/cases")
 ASK: Final = "ask_applicant"
 ASK_BUTTON: Final = "_ask"
 """It has a name of its own, because the warning before a correction also posts the action that was chosen first."""
-
-
-def is_bare_correction(posted: FormData, action: str) -> bool:
-    """Return whether staff request a correction in words alone, and have not been warned. It may be a question."""
-    if action != "request_correction" or is_confirmed(posted):
-        return False
-    is_ticked = "missing" in action_forms.find_form(action).read_details(posted)
-    return not is_ticked and bool(refusal_confirmation.note_of_page(posted))
 
 
 def warn_of_correction(page: Page, number: str, posted: FormData) -> Response:
@@ -49,6 +43,7 @@ def warn_of_correction(page: Page, number: str, posted: FormData) -> Response:
         keep=t("ask.back-to-tick"),
         action_url=f"{page.channel.base}/cases/{number}/actions",
         fields=fields_of(posted),
+        confirming_fields=confirmed_warnings.make_fields([NOTHING_LISTED]),
     )
     return render_confirmation(page, warning)
 

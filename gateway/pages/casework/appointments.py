@@ -9,15 +9,18 @@ from typing import Final
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.confirmed_warnings import list_unconfirmed
 from chassis.domain.responses.case_file import CaseFile
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.documents.evidence import version_in
 from gateway.rpc.methods import cases
+from gateway.web import confirmed_warnings
 from gateway.web.appointment_text import SUSPENDED, appointment_of, in_one_line, may_arrange
-from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
+from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
+from onehall.contracts.action_warnings import DAY_OFF, SAME_DAY, SAME_TIME
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 
 router = Router(prefix="/cases")
@@ -27,9 +30,9 @@ FIELDS: Final = ("reason", "on", "time", "where", "who", "note")
 _MEMBERS: Final = {"on": "on", "time": "time", "where": "place", "who": "who"}
 """The fields of the form with the members of an appointment. Pages have a hidden field named `place` already."""
 _WARNINGS: Final = {
-    "day-off": "appointment.warning-day-off",
-    "same-time": "appointment.warning-same-time",
-    "same-day": "appointment.warning-same-day",
+    DAY_OFF: "appointment.warning-day-off",
+    SAME_TIME: "appointment.warning-same-time",
+    SAME_DAY: "appointment.warning-same-day",
 }
 
 
@@ -79,16 +82,12 @@ async def arrange(page: ThisPage, number: str) -> Response:
     try:
         if text_in(posted, "does") == "call-off":
             await page.call(cases.call_off_appointment, number, typed["note"] or None, versions)
-        elif warnings := await page.call(
-            cases.arrange_appointment,
-            number,
-            *_posted_appointment(posted),
-            typed["note"],
-            versions,
-            not is_confirmed(posted),
-        ):
-            return _ask_first(page, number, posted, warnings)
+        else:
+            arguments = (*_posted_appointment(posted), typed["note"], versions)
+            await page.call(cases.arrange_appointment, number, *arguments, confirmed_warnings.confirmed_in(posted))
     except InvalidInput as invalid:
+        if warnings := list_unconfirmed(invalid):
+            return _ask_first(page, number, posted, warnings)
         return _show(page, await read_file(page, number), typed, invalid.faults)
     except (ActionNotAllowed, CaseChanged) as error:
         status = 412 if isinstance(error, CaseChanged) else 409
@@ -108,6 +107,7 @@ def _ask_first(page: Page, number: str, posted: FormData, warnings: Sequence[str
             keep=page.translate("appointment.choose-again"),
             action_url=f"/cases/{number}/appointment",
             fields=fields_of(posted),
+            confirming_fields=confirmed_warnings.make_fields(warnings),
         ),
     )
 

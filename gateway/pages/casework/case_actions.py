@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.confirmed_warnings import list_unconfirmed
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import KIOSK_CHANNEL, WEB_CHANNEL
@@ -29,7 +30,7 @@ from gateway.pages.cases import (
 from gateway.pages.cases.action_forms import REASONED, find_form
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.casework import second_officer_confirmation
-from gateway.pages.casework.applicant_questions import ASK, ASK_BUTTON, is_bare_correction, warn_of_correction
+from gateway.pages.casework.applicant_questions import ASK, ASK_BUTTON, warn_of_correction
 from gateway.pages.documents import evidence, missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
 from gateway.rpc.methods import cases
@@ -40,6 +41,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from gateway.web.templates import whose
 from gateway.web.text_size import requested_size
+from onehall.contracts.action_warnings import NOTHING_LISTED
 from onehall.contracts.clock_entries import BY_CLOCK
 from onehall.contracts.collection import OUTCOMES
 from onehall.contracts.errors import (
@@ -139,15 +141,8 @@ async def _handle_button(page: Page, number: str, action: str, posted: FormData,
         # no action was chosen: somebody has pressed Enter in a field, only uploaded a file, or gone back from a
         # question. Show the form with what was typed
         return await show_page(page, number, posted=posted)
-    if action in REASONED:
-        error = ""
-        if is_confirmed(posted):
-            reason = refusal_confirmation.note_in(posted, action)
-            error = refusal_confirmation.reason_error(reason, page.translate, REASONED[action].approval_error)
-        if error or not is_confirmed(posted):
-            return await _ask_before_refusing(page, number, action, posted, error)
-    if is_bare_correction(posted, action):
-        return warn_of_correction(page, number, posted)
+    if action in REASONED and not is_confirmed(posted):
+        return await _ask_before_refusing(page, number, action, posted)
     return await _act(page, number, action, posted)
 
 
@@ -165,7 +160,7 @@ def _action_in(posted: FormData) -> str:
     return ASK if ASK_BUTTON in posted else text_in(posted, NEXT) or text_in(posted, "action")
 
 
-async def _ask_before_refusing(page: Page, number: str, action: str, posted: FormData, error: str) -> Response:
+async def _ask_before_refusing(page: Page, number: str, action: str, posted: FormData, error: str = "") -> Response:
     """Ask for the reason of a refusal, and show its consequences. Nothing has happened yet, so this page may be
     reloaded."""
     file = await read_file(page, number)
@@ -227,22 +222,33 @@ async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, 
     """Ask for the input that an action still needs, on a separate page or at the field on the page of the case."""
     if error.faults[0]["pointer"] == "/dry_run":
         return await show_page(page, number, posted=posted)
+    if all(field_error["rule"] == "original" for field_error in error.faults):
+        return await _ask_whether_seen(page, number, action, posted)
+    if action in REASONED:
+        return await _ask_again_before_refusing(page, number, action, posted, error)
+    if NOTHING_LISTED in list_unconfirmed(error):
+        return warn_of_correction(page, number, posted)
     if warnings := approval_warnings.list_warnings(error, posted):
         return await approval_warnings.ask_to_confirm(page, number, posted, warnings, error)
     if certificate_conflict.is_needed(error):
         return await certificate_conflict.ask(page, number, posted, error)
-    if action in REASONED and error.faults[0]["rule"] == "withholdingNeeded":
-        return await _ask_before_refusing(page, number, action, posted, "")
     if find_form(action).approves and error.faults[0]["pointer"] == withholding.POINTER:
         return await show_page(page, number, 422, posted=posted, errors=error.faults)
     if approval_fields.has_field_errors(error.faults):
         return await show_page(page, number, 422, posted=posted, errors=error.faults)
-    if all(field_error["rule"] == "original" for field_error in error.faults):
-        return await _ask_whether_seen(page, number, action, posted)
-    if action in REASONED:
-        return await _ask_before_refusing(page, number, action, posted, describe_error(error.faults[0], page.translate))
     at = "note" if error.faults[0]["pointer"] in ("/note", "/action") or action == ASK else "actions"
     return await show_page(page, number, 422, _note_error(page, error, action), at, posted=posted)
+
+
+async def _ask_again_before_refusing(
+    page: Page, number: str, action: str, posted: FormData, error: InvalidInput
+) -> Response:
+    fault = error.faults[0]
+    if list_unconfirmed(error) or fault["rule"] == "withholdingNeeded":
+        # the page shows the warning or the open question by itself
+        return await _ask_before_refusing(page, number, action, posted)
+    message = refusal_confirmation.describe_reason_error(action, fault, page.translate)
+    return await _ask_before_refusing(page, number, action, posted, message)
 
 
 async def _do(page: Page, number: str, action: str, note: str, posted: FormData) -> CaseView | None:

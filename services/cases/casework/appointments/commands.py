@@ -9,9 +9,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
+from chassis.domain.confirmed_warnings import require_confirmed
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from onehall.contracts.events import CaseSuspended
-from services.cases.casework.appointments import scheduling_warnings
+from services.cases.casework import appointment_warnings
 from services.cases.casework.case_actions import act_on_case
 from services.cases.casework.reminders import commands as reminders
 from services.cases.core import locking_and_history, store
@@ -36,19 +37,17 @@ def arrange(
     appointment: object,
     note: object = None,
     versions: Versions = None,
-    warns: bool = False,
-) -> list[str]:
+    confirmed: object = None,
+) -> None:
     """Make an appointment with the applicant, or change the one that there is. A case that is not suspended yet is
     suspended for it.
 
     `reason` is one of `states.APPOINTMENTS`, and `appointment` is as in `action_details`. Without a `note`, that of the
     present appointment stays; an empty one removes it. The same appointment with the same note changes nothing. The
     errors are those of `act_on_case`.
-
-    With `warns`, an appointment that is probably a mistake is not made, and the reasons are returned (`warnings`).
     """
     case = _lock(tx, number, ARRANGE)
-    raw_details = {"reason": reason, "appointment": appointment}
+    raw_details = {"reason": reason, "appointment": appointment, "confirmed": confirmed}
     details = action_details.read(raw_details)
     if details.appointment is None:
         raise InvalidInput([validation.field_error("/appointment", "required", True)])
@@ -59,18 +58,17 @@ def arrange(
         details.appointment.to_dict(),
         text,
     ):
-        return []
+        return
     _require_possible(tx, case, versions, details)
     errors = appointment_errors(details, tx.now)
     if errors:
         raise InvalidInput(errors)
-    if warns and (found := scheduling_warnings.find(tx, case, details.appointment, last.get("appointment") or {})):
-        return found
     if case.status == states.SUSPENDED:
+        warnings = appointment_warnings.find(tx, case, details.appointment, last.get("appointment") or {})
+        require_confirmed(warnings, details.confirmed)
         _add_history_entry(tx, case, str(details.reason), details.appointment, text)
     else:
         act_on_case(tx, number, "suspend", note=text, details=raw_details, versions=versions)
-    return []
 
 
 def call_off(tx: Transaction, number: str, note: object = None, versions: Versions = None) -> None:

@@ -132,14 +132,12 @@ def _document_errors(session: Session, number: str, lacking: Sequence[str]) -> l
 
 
 def require_seen(tx: Transaction, case: Case, details: Details) -> None:
-    """Check that a clerk who says which originals they have seen has not forgotten any document without a file.
+    """Check that staff who accept a case have not forgotten any document without a file.
 
     Each such document must be in `details.seen`, or in `details.missing` if it follows later. Raise `InvalidInput` for
     each document that is in neither list.
     """
-    if details.seen is None:
-        return
-    known = {*details.seen, *(each.document for each in details.missing if each.document)}
+    known = {*(details.seen or ()), *(each.document for each in details.missing if each.document)}
     checklist = load_for_case(tx, case)
     known |= {line.code for line in checklist.lines if line.document.part_of in known}
     lacking = [code for code in checklist.unseen if code not in known]

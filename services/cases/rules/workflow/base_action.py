@@ -6,6 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Any, Final
 
+from chassis.domain.approval_wording import READS_AS_APPROVAL, reads_as_approval
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault
 from onehall.contracts.events import CaseEvent
@@ -33,6 +34,8 @@ class Action:
     details: tuple[str, ...] = ()
     """The parts of `Details` that it accepts besides a note."""
     needs_note: bool = False
+    is_adverse: bool = False
+    """The note is the reason for a decision against the applicant, so it cannot just say "approved"."""
     needs_version: bool = False
     """The actor must name the version that they have read, because the status does not show whether somebody else has
     acted since."""
@@ -109,6 +112,8 @@ class Action:
         errors = []
         if self.needs_note and not context.note and not self.is_explained_by(context.details):
             errors.append(Fault(pointer="/note", rule="required", value=True))
+        if self.is_adverse and context.note and reads_as_approval(context.note):
+            errors.append(Fault(pointer="/note", rule=READS_AS_APPROVAL, value=context.note))
         if self.completes_step and step_rules.is_too_early(context.case, context.at):
             errors.append(Fault(pointer="/action", rule="stepEndsFrom", value=str(context.case.step_ends_from)))
         if context.details.on_paper and not _may_confirm_paper(context):

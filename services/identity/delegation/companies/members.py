@@ -10,9 +10,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
+from chassis.domain.confirmed_warnings import require_confirmed
 from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.messaging import outbox
 from onehall.contracts import typed
+from onehall.contracts.action_warnings import ONLY_REPRESENTATIVE
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
 from onehall.contracts.events import CompanyMembersChanged
 from onehall.contracts.responses.companies import MANAGER, MAX_COMPANIES, MAX_MANAGERS, MAX_MEMBERS, REPRESENTATIVE
@@ -119,7 +121,7 @@ def accept(tx: Transaction, membership: str) -> None:
     publish(tx, replace(invitation, person=person), "joined")
 
 
-def end(tx: Transaction, membership: str) -> None:
+def end(tx: Transaction, membership: str, confirmed: Sequence[str] = ()) -> None:
     """Remove a member or withdraw an invitation. With their own id, the caller leaves or declines."""
     person = require_known_client(tx.actor)
     require_usual_sign_in(tx.actor)
@@ -132,6 +134,8 @@ def end(tx: Transaction, membership: str) -> None:
             raise NotPermitted("end_membership")
         remove(tx, member, "removed")
     else:
+        if member.role == REPRESENTATIVE:
+            require_confirmed([ONLY_REPRESENTATIVE], confirmed)
         remove(tx, member)
 
 

@@ -141,7 +141,15 @@ RULES: Final[tuple[Action, ...]] = (
         details=("missing", "until", "seen"),
         of_step=True,
     ),
-    Action("not_accept", (OFFICER,), (events.CaseNotAccepted,), of_step=True, needs_note=True, needs_version=True),
+    Action(
+        "not_accept",
+        (OFFICER,),
+        (events.CaseNotAccepted,),
+        of_step=True,
+        needs_note=True,
+        is_adverse=True,
+        needs_version=True,
+    ),
     RequestCorrection(
         "request_correction",
         STAFF,

@@ -196,6 +196,7 @@ RULES: Final[tuple[Action, ...]] = (
         (events.CaseRefused, events.CaseClosed),
         of_step=True,
         needs_note=True,
+        is_adverse=True,
         decision="refused",
         needs_version=True,
         separates_duties=True,

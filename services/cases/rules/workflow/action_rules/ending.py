@@ -48,5 +48,14 @@ class Reopen(Action):
 RULES: Final[tuple[Action, ...]] = (
     Withdraw("withdraw", (CITIZEN, PARTNER), (events.CaseWithdrawn,)),
     Lapse("lapse", (SYSTEM,), (events.CaseLapsed,)),
-    Reopen("reopen", (OFFICER,), (events.CaseReopened,), at=EITHER, is_work=False, needs_note=True, needs_version=True),
+    Reopen(
+        "reopen",
+        (OFFICER,),
+        (events.CaseReopened,),
+        at=EITHER,
+        is_work=False,
+        needs_note=True,
+        is_adverse=True,
+        needs_version=True,
+    ),
 )

@@ -45,5 +45,7 @@ class ExtendLimit(Action):
 
 
 RULES: Final[tuple[Action, ...]] = (
-    ExtendLimit(EXTEND_LIMIT, (OFFICER,), (events.CaseLimitMoved,), at=EITHER, is_work=False, needs_note=True),
+    ExtendLimit(
+        EXTEND_LIMIT, (OFFICER,), (events.CaseLimitMoved,), at=EITHER, is_work=False, needs_note=True, is_adverse=True
+    ),
 )

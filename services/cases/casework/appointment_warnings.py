@@ -9,16 +9,11 @@ from typing import Final
 
 from sqlalchemy import text
 
+from onehall.contracts.action_warnings import DAY_OFF, SAME_DAY, SAME_TIME
 from services.cases.casework.progress.store import list_appointments
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.action_context import Appointment
 from services.cases.rules.workflow.case import Case
-
-DAY_OFF: Final = "day-off"
-SAME_TIME: Final = "same-time"
-"""The applicant has another appointment less than `_MINUTES_APART` before or after this one."""
-SAME_DAY: Final = "same-day"
-"""The applicant has another appointment on that day, and one of the two has no time."""
 
 _MINUTES_APART: Final = 120
 """Appointments have no end. This is the time allowed for one of them and travel to the next."""
