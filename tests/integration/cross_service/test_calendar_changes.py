@@ -22,6 +22,7 @@ from services.cases.filing.application_payload import Application
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import store as ticket_store
 from services.rating.feedback_tickets.domain import MESSAGE, Step, Ticket
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.calendars import WithDayOff
 from tests.support.rating.transactions import rating_transaction
@@ -97,7 +98,7 @@ def test_a_replica_with_the_previous_calendar_moves_nothing_back(cases_database,
 def test_a_case_does_not_lapse_on_a_day_that_was_declared_off(cases_database, citizen, number):
     params = {"details": {"until": "2026-03-04"}, "note": "The photo is dark."}
     with opened(cases_database, actor=OFFICER, now=NOW) as tx:
-        case_actions.act_on_case(tx, number, "request_correction", **params)
+        act_as_staff(tx, number, "request_correction", **params)
     storm = UniformCalendars(WithDayOff(date(2026, 3, 4)), digest=str(uuid.uuid4()))
     assert deadline_recalculation.is_in_force(cases_database, storm)
     # the limit ends before anybody has calculated it again

@@ -7,7 +7,6 @@ import pytest
 from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
-from services.cases.casework import case_actions
 from services.cases.casework.progress import queries as progress
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.filing import application_checks, submission
@@ -18,6 +17,7 @@ from services.notify.bulletins import queries as bulletins
 from services.notify.bulletins.public_search import Filters
 from services.notify.custom_templates import commands as texts
 from services.notify.rendering import LOCALES
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import opened
 from tests.support.checks.query_cost import require_same_cost
 from tests.support.notify.bulletins import Office
@@ -123,7 +123,7 @@ def test_case_statuses(cases_database, is_asked, is_late):
             numbers.append(submission.submit_case(tx, filing)["number"])
         if is_asked:
             with opened(cases_database, actor=clerk) as tx:
-                case_actions.act_on_case(tx, numbers[-1], "request_correction", note="because")
+                act_as_staff(tx, numbers[-1], "request_correction", note="because")
         if is_late:
             # each case is assigned to another officer
             late = text("UPDATE cases SET due_stage = 2, assignee = number WHERE number = :number")

@@ -29,6 +29,7 @@ from services.cases.core.handling import deadline_timers
 from services.cases.service import CasesService
 from tests.support.cases.asked_approval import AskedApproval
 from tests.support.cases.city import Replica, make_settings
+from tests.support.cases.staff_actions import send_as_staff
 from tests.support.cases.transactions import ID_NUMBER, SHIPPED, opened, transaction
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
@@ -119,7 +120,9 @@ class Driver:
         options = _pop(details, "note", "form", "versions", "account", "details")
         versions = "*" if action in DECISIONS else self.versions
         options = {"note": self.note, "versions": versions, "details": details or None} | options
-        return self.call("act_on_case", number, action, **options, actor=actor or self.officer, at=at)
+        sent = options.pop("details")
+        call = partial(self.call, "act_on_case", number, action, **options, actor=actor or self.officer, at=at)
+        return send_as_staff(lambda answered: call(details=answered), sent)
 
     def approve_anyway(self, number, actor=None, at=None, *, action="approve", **details):
         """Approve as an officer who supplies whatever a refusal asks for, and confirms every warning. Return the case.

@@ -10,13 +10,13 @@ from sqlalchemy import text
 
 from chassis.messaging import event_history
 from onehall.contracts.actors import Actor
-from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core import store as case_store
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.reports.statistics import queries, store
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
@@ -46,9 +46,7 @@ class CountedDepartment:
         return submission.submit_case(transaction(self.session, now=at), filing)["number"]
 
     def act(self, number, action, at=NOW, note=None):
-        case_actions.act_on_case(
-            transaction(self.session, self.handler(number), now=at), number, action, note=note, versions="*"
-        )
+        act_as_staff(transaction(self.session, self.handler(number), now=at), number, action, note=note, versions="*")
 
     def handler(self, number):
         """Return an officer of the department that handles this case now."""

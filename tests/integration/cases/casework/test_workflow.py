@@ -34,6 +34,7 @@ from services.cases.rules.workflow import states
 from services.cases.rules.workflow.action_rules import ACTIONS
 from tests.support.cases.driver import CLERK, DECISIONS, NOW, OFFICER
 from tests.support.cases.places import read_places
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import FOREIGNER, citizen, nothing_due, work
 from tests.support.servers.processes import SLOW
@@ -74,7 +75,7 @@ def test_another_department_may_not_act_and_changes_nothing(work):
 def decide(work, number, actor, name, versions="*", **kwargs):
     with work.database.transaction() as session:
         tx = transaction(session, actor, NOW, calendars=WEEKDAYS_EVERYWHERE, places=EVERYWHERE_ONE_REGION)
-        return one_step_decision.decide_at_once(tx, number, name, versions=versions, **kwargs)
+        return act_as_staff(tx, number, name, versions=versions, **kwargs)
 
 
 @pytest.mark.parametrize(("name", "decision"), [("accept_and_approve", "approved"), ("accept_and_refuse", "refused")])

@@ -33,6 +33,7 @@ from services.cases.filing.drafts import commands as draft_commands
 from services.cases.filing.drafts import queries as draft_queries
 from services.cases.lists import queries as list_queries
 from tests.harness.variants import long
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.official_lists import as_csv, rows
 from tests.support.servers.command_line import call_command
@@ -263,9 +264,7 @@ def test_a_case_keeps_the_version_it_was_filed_under(cases_database, replica, pu
     with pytest.raises(InvalidInput):
         application_checks.prepare_filing(read(), citizen, Application(item["code"], form))
     with cases_database.transaction() as session:
-        case_actions.act_on_case(
-            transaction(session, officer, catalogue=read(), now=NOW), number, "request_correction", note="x"
-        )
+        act_as_staff(transaction(session, officer, catalogue=read(), now=NOW), number, "request_correction", note="x")
         case_actions.act_on_case(transaction(session, citizen, catalogue=read(), now=NOW), number, "correct", form=form)
         file = case_file.get_case_file(transaction(session, citizen, catalogue=read()), number)
     assert file["case"]["item_version"] == file["item"]["version"] == 1
@@ -595,7 +594,7 @@ def test_a_withdrawn_item_is_not_found_or_filed_and_its_cases_go_on(cases_databa
         application_checks.prepare_filing(after, citizen, application)
     with opened(cases_database, actor=officer, catalogue=after) as tx:
         for action in ("accept", "approve"):
-            case_actions.act_on_case(tx, number, action, versions="*")
+            act_as_staff(tx, number, action, versions="*")
         assert [each["number"] for each in list_queries.list_cases(tx, None, None, {"q": "养犬登记"})["items"]] == [
             number
         ]

@@ -216,7 +216,7 @@ def test_a_bundle_shows_the_reason_of_its_part(cases_database):
     birth.number = birth.file()["number"]
     part = birth.parts()[REGISTRATION]
     officer = replace(OFFICER, department=birth.catalogue.get(REGISTRATION).department)
-    birth.call("act_on_case", part["number"], "request_correction", "出生证明不清晰", actor=officer)
+    birth.act(part["number"], "request_correction", officer, note="出生证明不清晰")
     assert "出生证明不清晰" in str(birth.call("get_joint_case", birth.number))
 
 

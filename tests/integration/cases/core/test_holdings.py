@@ -15,7 +15,6 @@ from chassis.util import clock
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
 from services.cases.casework import earlier_payments
-from services.cases.casework.one_step_decision import act_or_decide
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import form_index
 from services.cases.core import store as cases
@@ -28,6 +27,7 @@ from services.cases.core.holdings.scope import find_scope
 from services.cases.filing.automatic import approval
 from tests.support.cases.driver import CLERK, SUPERVISOR, Driver, LiveDriver
 from tests.support.cases.for_whom import say_for_whom
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import opened, transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.companies import new_credit_code
@@ -576,7 +576,7 @@ def pay(city, number, person=None, **fields):
     result = {"digest": draft["digest"], "payment": {"amount": "100", "period": "once"}, "concerned": person or {}}
     try:
         with driver.transaction(SUPERVISOR) as tx:
-            act_or_decide(replace(tx, **fields), number, "accept_and_approve", details={"result": result}, versions="*")
+            act_as_staff(replace(tx, **fields), number, "accept_and_approve", details={"result": result}, versions="*")
     except InvalidInput as error:
         return [fault["value"] for fault in error.faults]
     return []

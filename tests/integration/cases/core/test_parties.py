@@ -13,7 +13,6 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.events import CompanyChanged
 from services.cases.casework import case_file
-from services.cases.casework.one_step_decision import act_or_decide
 from services.cases.casework.progress.queries import list_standing
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
@@ -28,6 +27,7 @@ from services.cases.documents.results.rate_limits import ResultKeys
 from services.cases.documents.verification import verify
 from services.cases.lists.person_search import list_cases_of
 from tests.support.cases.driver import Driver
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import opened, transaction
 from tests.support.diagnostics import find_in
 from tests.support.factories.companies import new_credit_code
@@ -190,7 +190,7 @@ def test_the_officer_is_asked_about_the_employee_and_not_about_the_verified_memb
 
     def approve(*confirmed):
         with opened(hall.database, actor=OFFICER, catalogue=CATALOGUE, verified_identity="required") as tx:
-            act_or_decide(tx, number, "accept_and_approve", details={"confirmed": list(confirmed)}, versions="*")
+            act_as_staff(tx, number, "accept_and_approve", details={"confirmed": list(confirmed)}, versions="*")
 
     with pytest.raises(InvalidInput) as asked:
         approve()
@@ -210,9 +210,7 @@ def test_all_warnings_include_the_person_in_a_companys_form(hall, item, typed, w
     typed = typed | {"id_number": new_id_number()}
     number = hall.file(item, hall.member, account=hall.verified(HANDLER), **HANDLER | typed)
     with opened(hall.database, actor=OFFICER, catalogue=CATALOGUE) as tx:
-        act_or_decide(
-            tx, number, "accept_and_approve", details={"confirmed": ["all-warnings", *warnings]}, versions="*"
-        )
+        act_as_staff(tx, number, "accept_and_approve", details={"confirmed": ["all-warnings", *warnings]}, versions="*")
     assert hall.do(case_file.get_case_file, number, actor=OFFICER)["result"]["grounds"]["warnings"] == warnings
 
 

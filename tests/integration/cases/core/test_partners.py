@@ -38,6 +38,7 @@ from services.cases.integrations.subscriptions import commands as subscriptions
 from services.cases.integrations.subscriptions import webhooks
 from services.cases.rules.workflow import actions
 from services.identity.demo import DEPARTMENTS
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import opened
 from tests.support.checks.openapi_conformance import Description
 from tests.support.checks.sql_counter import counting
@@ -529,7 +530,7 @@ def test_a_partner_counts_as_reached_while_its_agreement_lasts(town: Town) -> No
     number = town.bank.post("/cases", **town.filing(new_id_number()))["number"]
     officer = Actor("dan", "web", roles=("officer",), department=shipped().get(ITEM).department)
     with opened(town.database, actor=officer) as tx:
-        case_actions.act_on_case(tx, number, "request_correction", note="a lease")
+        act_as_staff(tx, number, "request_correction", note="a lease")
     for days, reach in ((0, None), (2, "unreached")):
         with opened(town.database, now=datetime.now(UTC) + timedelta(days=days)) as tx:
             contact_commands.record_delivery(tx, number, is_reached=False)

@@ -19,7 +19,7 @@ import cli.common.progress
 from gateway.files.store import FileStore
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import InvalidInput
-from services.cases.casework import case_actions, case_file
+from services.cases.casework import case_file
 from services.cases.casework.applicant_contact import commands as contact_commands
 from services.cases.casework.applicant_contact.queries import list_postal_addresses
 from services.cases.casework.progress.queries import list_standing
@@ -33,6 +33,7 @@ from services.cases.lists import queries as lists
 from tests.support.cases.driver import Driver
 from tests.support.cases.erasures import erase, find_key
 from tests.support.cases.places import read_places
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.legacy_exports import TABLES, LegacySystem, as_csv, when
@@ -307,7 +308,7 @@ def test_a_column_or_the_officer_names_what_is_missing_and_no_such_case_lapses(r
 
 def act_on(database, number, actor, action, *, form=None, **details):
     with opened(database, actor=actor, places=read_places()) as tx:
-        case_actions.act_on_case(tx, number, action, note="because", form=form, details=details or None, versions="*")
+        act_as_staff(tx, number, action, note="because", form=form, details=details or None, versions="*")
 
 
 def test_the_same_person_gets_all_cases_in_one_account(run, system, number, cases_database):

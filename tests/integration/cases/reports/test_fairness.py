@@ -5,9 +5,9 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from services.cases.casework.case_actions import act_on_case
 from services.cases.core.store import load_case
 from services.cases.reports.fairness import store
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.statistics import NOW, CountedDepartment
 from tests.support.cases.transactions import transaction
 
@@ -24,7 +24,7 @@ class Hall(CountedDepartment):
         for action in ("accept", *actions):
             read = [load_case(self.session, number).sequence] if action == "reopen" else None
             note = "because" if action in ("refuse", "reopen") else None
-            act_on_case(
+            act_as_staff(
                 transaction(self.session, self.handler(number), now=NOW), number, action, note=note, versions=read
             )
         return number

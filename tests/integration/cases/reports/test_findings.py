@@ -31,6 +31,7 @@ from services.cases.lists import queries as lists
 from services.cases.reports.findings import aggregation, documents, queries, totals
 from tests.harness.variants import long
 from tests.support.cases.places import read_places
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.recounted_findings import recount
 from tests.support.factories.encryption_keys import CIPHERS
@@ -69,7 +70,7 @@ class ExaminedDepartment:
         case = case_store.load_case(self.session, number)
         actor = replace(self.supervisor, department=case.handled_by)
         tx = transaction(self.session, actor, now=at, places=PLACES)
-        return case_actions.act_on_case(tx, number, action, versions=[case.sequence], **kwargs)
+        return act_as_staff(tx, number, action, versions=[case.sequence], **kwargs)
 
     def decide(self, number, at, days, decision="approve"):
         """Accept a case at once, and decide it after some days."""

@@ -15,7 +15,6 @@ from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.events import CaseOverdue
 from onehall.contracts.successors import Successors
-from services.cases.casework import case_actions
 from services.cases.casework.progress.rateable_encounters import get_encounters
 from services.cases.catalogue import handovers
 from services.cases.city.cross_region.city_directory import Places
@@ -28,6 +27,7 @@ from services.cases.reports.document_figures import store as document_store
 from services.cases.reports.findings import aggregation as findings
 from services.cases.reports.leaders.queries import get_report
 from services.cases.reports.statistics import queries
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.statistics import NOW, CountedDepartment
 from tests.support.cases.transactions import transaction
 from tests.support.servers.old_schemas import allow_encrypted_forms, stored_before
@@ -74,7 +74,7 @@ class City(CountedDepartment):
     def act(self, number, action, at=NOW, note=None):
         case = case_store.load_case(self.session, number)
         officer = replace(self.officer, department=case.handed_over(self.successors).department)
-        case_actions.act_on_case(self.tx(officer, at), number, action, note=note, versions=[case.sequence])
+        act_as_staff(self.tx(officer, at), number, action, note=note, versions=[case.sequence])
 
     def approve(self, number, at=NOW):
         self.act(number, "accept", at)
