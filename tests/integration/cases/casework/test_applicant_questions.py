@@ -175,11 +175,15 @@ def test_the_applicant_reads_the_open_question_before_the_answered_ones(office):
 
 @pytest.mark.parametrize(
     ("button", "after"),
-    [({"_ask": "1"}, ("submitted", "asked")), ({"sure": "yes"}, ("correction_requested", None))],
+    [
+        ({"_ask": "1"}, ("submitted", "asked")),
+        ({"sure": "yes"}, ("correction_requested", None)),
+        ({}, ("submitted", None)),
+    ],
 )
 def test_a_correction_without_a_tick_warns_and_offers_a_question(office, button, after):
     form = {"action": "request_correction", "note": QUESTION}
     assert "改为询问申请人" in office.page(office.dan, "/actions", data=form).text
     assert office.case()["sequence"] == 1
-    office.page(office.dan, "/actions", data=form | button)
+    office.page(office.dan, "/actions", data=form | {"_confirmed": "nothing-listed"} | button)
     assert (office.case()["status"], office.case().get("question")) == after

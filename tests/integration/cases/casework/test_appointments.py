@@ -5,8 +5,8 @@ from datetime import timedelta
 
 import pytest
 
+from chassis.domain.confirmed_warnings import list_unconfirmed
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from services.cases.casework.appointments import commands as appointments
 from tests.support.cases.appointments import VISIT, Visited
 from tests.support.cases.driver import CLERK, NOW
 
@@ -184,8 +184,11 @@ def test_an_hour_that_has_passed_is_refused(office):
 
 def test_a_day_off_and_an_overlapping_appointment_get_a_warning_first(office):
     def warnings(appointment, note=None):
-        arguments = (office.number, "inspection", appointment, note)
-        return office.do(appointments.arrange, *arguments, actor=office.approver, warns=True, at=NOW)
+        try:
+            office.arrange(appointment, note=note)
+        except InvalidInput as error:
+            return list_unconfirmed(error)
+        return []
 
     assert warnings(VISIT) == []
     office.number = office.file()
@@ -197,5 +200,6 @@ def test_a_day_off_and_an_overlapping_appointment_get_a_warning_first(office):
     assert warnings({"on": VISIT["on"], "place": "Hall 2"}) == ["same-day"]
     assert office.case()["case"]["status"] == "accepted"
     assert warnings(VISIT | {"time": "12:30"}) == []
-    office.arrange(sunday)
+    assert warnings(sunday) == ["day-off"]
+    office.arrange(sunday, confirmed=["day-off"])
     assert warnings(sunday, "Bring the plan.") == []

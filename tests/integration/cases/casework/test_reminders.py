@@ -292,7 +292,10 @@ def test_a_call_counts_for_one_request_only(hall):
 @pytest.mark.parametrize(("seen", "is_held"), [(None, True), (["identity-card", "photo"], False)])
 def test_a_provisional_acceptance_is_held_too_unless_the_applicant_was_at_the_counter(hall, seen, is_held):
     number = hall.file()
-    details = {"missing": [{"document": "ground-proof"}]} | ({"seen": seen} if seen else {})
+    if not seen:
+        hall.upload({"number": number}, "identity-card")
+        hall.upload({"number": number}, "photo")
+    details = {"missing": [{"document": "ground-proof"}], "seen": seen}
     hall.act(number, "accept_provisionally", CLERK, details=details)
     hall.report(number, is_reached=False)
     assert hall.state_on(number, date(2026, 6, 1))[0] == ("provisionally_accepted" if is_held else "lapsed")

@@ -23,7 +23,7 @@ from onehall.contracts.errors import (
     NotPermitted,
     VersionNeeded,
 )
-from services.cases.casework import case_file, one_step_decision
+from services.cases.casework import case_file
 from services.cases.casework.action_options import load_options
 from services.cases.casework.progress import queries as progress
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
@@ -561,7 +561,7 @@ def test_officers_read_what_they_have_done_today_and_supervisors_count_the_same(
     work.act(before, "accept", me, at=NOW - timedelta(days=1))
     with work.database.transaction() as session:
         tx = transaction(session, me, NOW, calendars=WEEKDAYS_EVERYWHERE, places=EVERYWHERE_ONE_REGION)
-        one_step_decision.decide_at_once(tx, approved, "accept_and_approve", note="because", versions=[1])
+        act_as_staff(tx, approved, "accept_and_approve", note="because", versions=[1])
     later, last = NOW + timedelta(minutes=5), NOW + timedelta(minutes=9)
     work.act(in_correction, "request_correction", me, at=later)
     work.act(accepted, "claim", me, at=last)

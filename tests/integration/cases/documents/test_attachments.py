@@ -534,10 +534,10 @@ def test_what_a_case_was_accepted_without_is_supplied_with_its_files_or_at_the_c
     assert [each["pointer"] for each in refused.value.faults] == ["/documents/photo"]
     assert hall.send(picture(), f"cases/{first}", "photo.png", "photo").status_code == 201
     assert hall.act(first, "supply", hall.citizen)["status"] == "accepted"
-    assert (
-        hall.act(second, "supply", replace(hall.citizen, client="hall", channel="hall", act="clerk-1"))["status"]
-        == "accepted"
-    )
+    at_counter = replace(hall.citizen, client="hall", channel="hall", act="clerk-1")
+    with pytest.raises(InvalidInput, match="/documents/photo"):
+        hall.act(second, "supply", at_counter)
+    assert hall.act(second, "supply", at_counter, seen=["photo"])["status"] == "accepted"
 
 
 def test_earlier_uploads_of_a_document_are_offered_across_items_for_a_year(hall):

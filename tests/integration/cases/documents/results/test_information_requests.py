@@ -134,11 +134,17 @@ def test_other_services_ask_nothing(office):
     assert "应当先" not in read_remedy(office, number)
 
 
-def test_a_refusal_without_a_ground_names_both_orders_with_their_conditions(office):
+def test_a_refusal_needs_its_ground(office):
     number = office.apply("imported")
     with pytest.raises(InvalidInput, match="enum"):
         office.act(number, "accept_and_refuse", note="不予公开", withholding="none")
-    office.act(number, "accept_and_refuse", note="不予公开")
+    with pytest.raises(InvalidInput, match="withholdingNeeded"):
+        office.act(number, "accept_and_refuse", note="不予公开")
+
+
+def test_a_non_acceptance_names_both_orders_with_their_conditions(office):
+    number = office.apply("imported")
+    office.act(number, "not_accept", note="不予公开")
     remedy = read_remedy(office, number)
     assert "第十四条至第十六条不予公开全部或者部分信息的，应当先" in remedy
     assert "其他情形，也可以" in remedy

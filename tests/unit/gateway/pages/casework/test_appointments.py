@@ -68,7 +68,7 @@ def test_form_is_prefilled_with_the_existing_appointment() -> None:
     response = gateway.post(PAGE, data=changed | {"_version": "2", "does": "arrange"})
     assert response.status_code == 303
     assert rpc.of("cases.arrange_appointment") == [
-        ("OH-1", "hearing", {"on": "2027-01-04", "place": "Hall 2"}, "", [2], True)
+        ("OH-1", "hearing", {"on": "2027-01-04", "place": "Hall 2"}, "", [2], [])
     ]
 
 
@@ -94,12 +94,14 @@ def test_an_appointment_is_called_off_by_one_press() -> None:
 
 
 def test_warning_needs_confirmation_and_input_is_kept() -> None:
-    rpc, gateway = opened(SUSPENDED | {"actions": ["resume"]}, {"cases.arrange_appointment": ["day-off"]}, **OFFICER)
+    warning = InvalidInput([{"pointer": "/confirmed", "rule": "confirm", "value": "day-off"}])
+    rpc, gateway = opened(SUSPENDED | {"actions": ["resume"]}, {"cases.arrange_appointment": warning}, **OFFICER)
     typed = {"reason": "hearing", "on": "2027-01-03", "where": "Hall 2", "note": "Bring both.", "does": "arrange"}
     question = gateway.post(PAGE, data=typed, headers={"Accept-Language": "en"}).text
     assert "This is a day off." in question
     assert 'name="note" value="Bring both."' in question
     assert ">Bring both.</textarea>" in gateway.post(PAGE, data=typed | {"sure": "no"}).text
-    rpc.answers["cases.arrange_appointment"] = []
-    assert gateway.post(PAGE, data=typed | {"sure": "yes"}).status_code == 303
-    assert [call[-1] for call in rpc.of("cases.arrange_appointment")] == [True, False]
+    rpc.answers["cases.arrange_appointment"] = None
+    assert 'name="_confirmed" value="day-off"' in question
+    assert gateway.post(PAGE, data=typed | {"sure": "yes", "_confirmed": "day-off"}).status_code == 303
+    assert [call[-1] for call in rpc.of("cases.arrange_appointment")] == [[], ["day-off"]]
