@@ -73,9 +73,7 @@ class Company:
         self.pages.get(f"/cases/{self.number}", headers=HEADERS).raise_for_status()
 
     def approve(self) -> None:
-        # without `confirmed`, no earlier case would be looked up
-        options: dict[str, Any] = {"versions": "*", "details": {"confirmed": []}}
-        self.replica.call("act_on_case", self.number, "accept_and_approve", actor=self.officer, **options)
+        self.replica.call("act_on_case", self.number, "accept_and_approve", actor=self.officer, versions="*")
 
     def list_applications(self) -> None:
         self.own_pages.get("/cases", headers=HEADERS).raise_for_status()

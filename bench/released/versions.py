@@ -20,7 +20,18 @@ from cli.local.environment import is_ours
 from cli.local.postgres_binaries import PROGRAMS
 from cli.local.state import ROOT, State
 
-RELEASED = ("11ca28c", "f795713", "235fa0e", "761f833", "7252ef2", "c4746a0", "6483815", "fbf71b1", "4f4a7f2")
+RELEASED = (
+    "11ca28c",
+    "f795713",
+    "235fa0e",
+    "761f833",
+    "7252ef2",
+    "c4746a0",
+    "6483815",
+    "fbf71b1",
+    "4f4a7f2",
+    "4e867a6",
+)
 """The commits of the releases from 0.1 on, the oldest first."""
 
 TODAY = "today"

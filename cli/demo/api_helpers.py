@@ -13,6 +13,7 @@ from authlib.integrations.httpx_client import OAuth2Client
 
 from chassis.diagnostics.next_steps import pasteable, start
 from chassis.net.ca_bundle import authorities
+from cli.demo import staff_actions
 from cli.demo.department_programs import BROKER_VARIABLE, Program
 from cli.demo.oidc_client import Client, SignInFailed, exchange, get_access_token, sign_in, sign_in_device
 from onehall.contracts.envelope import Envelope
@@ -35,16 +36,17 @@ def get_token(base: str, username: str, channel: str | None = None) -> str:
 
 
 def file_case(base: str, *, closed: bool) -> str:
-    """File a case as `citizen` with the example of its service item, and return its number. If `closed`, `officer` then
-    accepts and approves it."""
+    """File a case as `citizen` with the example of its service item, and return its number. If `closed`, the citizen
+    hands in a photo, and `officer` accepts and approves it."""
     with _signed_in(base, "citizen") as citizen:
         form = citizen.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
         filed = citizen.post("/api/v1/cases", json={"item": ITEM, "form": form}).raise_for_status()
-    number = str(filed.json()["number"])
-    if closed:
-        with _signed_in(base, "officer") as officer:
-            for action in ("accept", "approve"):
-                officer.post(f"/api/v1/cases/{number}/actions", json={"action": action}).raise_for_status()
+        number = str(filed.json()["number"])
+        if closed:
+            staff_actions.hand_in_photo(citizen, number)
+            with _signed_in(base, "officer") as officer:
+                staff_actions.accept(officer, number)
+                staff_actions.approve(officer, number)
     return number
 
 

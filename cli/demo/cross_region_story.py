@@ -10,7 +10,7 @@ from typing import Any
 
 import httpx2
 
-from cli.demo import texts
+from cli.demo import staff_actions, texts
 from cli.demo.oidc_client import Client, exchange, sign_in
 from cli.demo.story_steps import step
 from services.identity.demo import PARTICULARS
@@ -57,8 +57,10 @@ def play(base: str, web: Client, hall: Client, officer: httpx2.Client, password:
         with step("an officer in Chengdu tries to act, and is refused"):
             refused = act(stranger, "receive_papers").status_code
         with step("the officer in Guang'an approves, and sends the result back"):
-            for action in ("receive_papers", "accept", "approve", "pass_on"):
-                act(officer, action).raise_for_status()
+            act(officer, "receive_papers").raise_for_status()
+            staff_actions.accept(officer, number)
+            staff_actions.approve(officer, number)
+            act(officer, "pass_on").raise_for_status()
         with step("the clerk hands the result over"):
             act(clerk, "receive_papers").raise_for_status()
             act(clerk, "deliver", way="counter").raise_for_status()

@@ -10,7 +10,7 @@ from typing import Any
 
 import httpx2
 
-from cli.demo import texts
+from cli.demo import staff_actions, texts
 from cli.demo.oidc_client import Client, sign_in
 from cli.demo.story_steps import step
 
@@ -59,11 +59,11 @@ def play(base: str, web: Client, citizen: httpx2.Client, officer: httpx2.Client,
                 item: _files(reader, numbers[item]) for item, reader in ((REGISTRATION, officer), (INSURANCE, insurer))
             }
         with step("an officer refuses the insurance"):
-            _decide(insurer, numbers[INSURANCE], "refuse", texts.INSURED_ALREADY)
+            _refuse(insurer, numbers[INSURANCE], texts.INSURED_ALREADY)
         with step("an officer approves the registration"):
-            _decide(officer, numbers[REGISTRATION], "approve", texts.REGISTERED)
+            _approve(officer, numbers[REGISTRATION], texts.REGISTERED)
         with step("an officer approves the social security card"):
-            _decide(maker, _numbers(_read(citizen, number))[CARD], "approve", texts.CARD_MADE)
+            _approve(maker, _numbers(_read(citizen, number))[CARD], texts.CARD_MADE)
     with step("the parents read the decisions"):
         return JointStory(number, _states(filed), _read(citizen, number), files)
 
@@ -80,9 +80,14 @@ def _file(citizen: httpx2.Client) -> dict[str, Any]:
     return dict(filing.json())
 
 
-def _decide(officer: httpx2.Client, number: str, action: str, note: str) -> None:
-    for payload in ({"action": "accept"}, {"action": action, "note": note}):
-        officer.post(f"/api/v1/cases/{number}/actions", json=payload).raise_for_status()
+def _approve(officer: httpx2.Client, number: str, note: str) -> None:
+    staff_actions.accept(officer, number)
+    staff_actions.approve(officer, number, note)
+
+
+def _refuse(officer: httpx2.Client, number: str, note: str) -> None:
+    staff_actions.accept(officer, number)
+    staff_actions.act(officer, number, "refuse", note=note).raise_for_status()
 
 
 def _read(citizen: httpx2.Client, number: str) -> dict[str, Any]:

@@ -10,7 +10,7 @@ from typing import Any
 import httpx2
 from authlib.integrations.httpx_client import OAuth2Client
 
-from cli.demo import texts
+from cli.demo import staff_actions, texts
 from cli.demo.api_helpers import find_name
 from cli.demo.oidc_client import Client, get_name, sign_in
 from cli.demo.story_steps import step, wait_until
@@ -84,9 +84,11 @@ def _be_served(citizen: httpx2.Client, officer: httpx2.Client) -> str:
     form = citizen.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
     form |= {"full_name": find_name(CITIZEN), "id_number": PARTICULARS[CITIZEN].id_number}
     filed = citizen.post("/api/v1/cases", json={"item": ITEM, "form": form}).raise_for_status().json()
-    for action in ("accept", "approve"):
-        officer.post(f"/api/v1/cases/{filed['number']}/actions", json={"action": action}).raise_for_status()
-    return str(filed["number"])
+    number = str(filed["number"])
+    staff_actions.hand_in_photo(citizen, number)
+    staff_actions.accept(officer, number)
+    staff_actions.approve(officer, number)
+    return number
 
 
 def _whole_history(citizen: httpx2.Client, number: str) -> list[dict[str, Any]] | None:

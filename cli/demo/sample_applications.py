@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import string
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -10,7 +11,9 @@ from typing import Any, Final
 from cli.common.i18n import current_language
 from gateway.printing import specimens
 from onehall.contracts.actors import IN_PERSON, Actor
+from onehall.contracts.credit_codes import credit_code
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import granted_in
 from services.identity.core.assurance import COUNTER
 
 PHOTO: Final = "photo"
@@ -74,6 +77,21 @@ def fill_in(item: ServiceItem, person: Person) -> dict[str, Any]:
         elif name != "remark":
             answers[name] = by_name.get(name) or by_title.get(question["x-title"]["zh-Hans"], example)
     return answers
+
+
+def fill_in_approval(item: ServiceItem, person: Person) -> dict[str, Any]:
+    """Return the details of an approval: the values that the officer has to enter."""
+    granted = {}
+    for name, field in granted_in(item.description).items():
+        if field.get("format") == "credit-code":
+            granted[name] = _invent_credit_code(person)
+    return {"granted": granted}
+
+
+def _invent_credit_code(person: Person) -> str:
+    """No two licences may have the same one."""
+    body = f"92511602MA{person.id_number[10:17]}"
+    return next(code for check in string.digits + string.ascii_uppercase if (code := credit_code(body + check)))
 
 
 def draw_specimen(item: ServiceItem, code: str, person: Person, answers: Mapping[str, Any]) -> bytes:

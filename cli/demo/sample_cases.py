@@ -21,7 +21,7 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
-from cli.demo.sample_applications import PHOTO, Person, draw_specimen, fill_in
+from cli.demo.sample_applications import PHOTO, Person, draw_specimen, fill_in, fill_in_approval
 from gateway.printing.specimens import draw_portrait
 from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions
@@ -29,15 +29,17 @@ from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.handling import deadline_timers
 from services.cases.core.locking_and_history import lock_with_clock
-from services.cases.core.store import save_change
+from services.cases.core.store import load_case, save_change
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, store
 from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.results.photos import photo_errors
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.rules.workflow import call_tasks, states, undelivered_request_hold
 from services.cases.rules.workflow.case import Change
+from services.cases.rules.workflow.permissions import ANY_VERSION
 
 DEPARTMENT: Final = "civil-affairs"
 REGION: Final = "511602"
@@ -85,6 +87,7 @@ class SampleCase:
     """`documents` are those that the applicant shows at a counter."""
 
     number: str
+    item: ServiceItem
     person: Person
     officer: Actor
     documents: list[str]
@@ -152,7 +155,7 @@ class Casework:
         filing = application_checks.prepare_filing(self._catalogue, tx.actor, application, tx.places)
         number = submission.submit_case(tx, filing)["number"]
         self._numbers.append(number)
-        return SampleCase(number, person, self.staff.officers[item.department], documents)
+        return SampleCase(number, item, person, self.staff.officers[item.department], documents)
 
     def _as_applicant(self, person: Person, channel: str) -> Transaction:
         actor = person.on(channel)
@@ -169,7 +172,15 @@ class Casework:
         return person
 
     def act(self, actor: Actor, case: SampleCase, action: str, note: str | None = None, **details: object) -> None:
-        case_actions.act_on_case(replace(self._tx, actor=actor), case.number, action, note=note, details=details)
+        tx = replace(self._tx, actor=actor)
+        case_actions.act_on_case(tx, case.number, action, note=note, details=details, versions=ANY_VERSION)
+
+    def approve(self, case: SampleCase, note: str | None = None) -> None:
+        """The officer enters what the result needs. An applicant without uploads has their photo taken first."""
+        tx = replace(self._tx, actor=case.officer)
+        if photo_errors(tx, load_case(tx.session, case.number), case.item):
+            self._upload(case.person, "hall", PHOTO, _draw_photo(), number=case.number)
+        self.act(case.officer, case, "approve", note, **fill_in_approval(case.item, case.person))
 
     def inform(self, case: SampleCase) -> None:
         """Save that the applicant knows of the decision or the request. Invented people never read their inbox, so
@@ -254,6 +265,11 @@ def _say_for_whom(request: Request, person: Person) -> dict[str, object]:
     if request.bank_card:
         answer["account"] = {"number": request.bank_card, "holder": person.name}
     return answer
+
+
+@cache
+def _draw_photo() -> bytes:
+    return draw_portrait()
 
 
 @cache

@@ -121,7 +121,7 @@ class Year:
         yield _at(day + timedelta(days=days), 16)
         if days > 1:
             self._work.run_clock(case)
-        self._work.act(case.officer, case, "approve")
+        self._work.approve(case)
         yield _at(_find_day_of_fetching(day, days), 15)
         self._work.act(self._clerk, case, "deliver", way="counter")
         return case

@@ -33,6 +33,7 @@ from cli.demo import (
     hall_story,
     joint_case_story,
     rating_story,
+    staff_actions,
     texts,
 )
 from cli.demo.api_helpers import find_name
@@ -194,16 +195,18 @@ def _play_with(cast: Cast, subscription: str) -> Story:
         form |= {"full_name": find_name("citizen"), "id_number": PARTICULARS["citizen"].id_number}
         number, exchanged = _file_at_the_counter(cast, form)
 
-    def act(name: str, person: httpx2.Client, action: str, **fields: object) -> None:
-        with step(name):
-            person.post(f"/api/v1/cases/{number}/actions", json={"action": action, **fields}).raise_for_status()
-
-    act("the clerk accepts the application", cast.clerk, "accept")
-    act("the officer asks for a correction", cast.officer, "request_correction", note=texts.UNREADABLE)
+    with step("the clerk accepts the application"):
+        staff_actions.accept(cast.clerk, number)
+    with step("the officer asks for a correction"):
+        request = {"note": texts.UPLOAD_PHOTO, "missing": [{"document": "photo"}]}
+        staff_actions.act(cast.officer, number, "request_correction", **request).raise_for_status()
     # wait for the email before sending the correction, because it is not sent if the correction has already arrived
     wait_until("the citizen gets the email about the correction", lambda: _subjects(mails, number, 3))
-    act("the citizen sends the correction", cast.app, "correct", form=form)
-    act("the officer approves", cast.officer, "approve", note=texts.PERMIT_READY)
+    with step("the citizen sends the correction"):
+        staff_actions.hand_in_photo(cast.app, number)
+        staff_actions.act(cast.app, number, "correct", form=form).raise_for_status()
+    with step("the officer approves"):
+        staff_actions.approve(cast.officer, number, texts.PERMIT_READY)
     with step("the citizen rates at a kiosk"):
         rating = _rate_at_a_kiosk(cast, number)
     return Story(

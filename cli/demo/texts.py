@@ -11,8 +11,8 @@ def _localized(chinese: str, english: str) -> str:
     return english if current_language() == ENGLISH else chinese
 
 
-UNREADABLE: Final = _localized(
-    "租赁合同的照片看不清，请重新拍一张上传。", "The photo of the lease cannot be read. Please take another one."
+UPLOAD_PHOTO: Final = _localized(
+    "居住证上要印您的照片，请上传一张证件照。", "The residence permit shows your photo. Please upload one."
 )
 PERMIT_READY: Final = _localized("居住证已经做好。", "The residence permit is ready.")
 NO_QUEUE: Final = _localized("不用排队，几分钟就办好了！", "No queue, and done in a few minutes!")

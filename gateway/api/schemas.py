@@ -143,7 +143,8 @@ class WrongPlace(BaseModel):
     detail: str
     warning: str | None = Field(
         default=None,
-        description="the code of a warning that has stopped an approval. To approve anyway, add it to `confirmed`",
+        description="the code of a warning that has stopped the action; `detail` explains it. If the person who decides"
+        " confirms it, repeat the request with this code in `confirmed`",
     )
 
 

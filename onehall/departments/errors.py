@@ -80,7 +80,7 @@ class Problem(BusError):
 
     @property
     def warnings(self) -> list[str]:
-        """The codes of the warnings that have stopped an approval. To approve anyway, add them to `confirmed`."""
+        """The codes of the warnings that have stopped an action. Add to `confirmed` those that a person confirms."""
         return [error["warning"] for error in self.errors if "warning" in error]
 
     def __str__(self) -> str:

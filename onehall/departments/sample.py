@@ -27,7 +27,6 @@ from uuid import uuid4
 
 import click
 
-from onehall.contracts.approval_warnings import ALL_WARNINGS
 from onehall.contracts.case_actions import NEED_NOTE
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseEvent
@@ -50,7 +49,6 @@ SUBSCRIPTION = "case-system"
 PAUSE_SECONDS = 1
 PHOTO_POLL_SECONDS = 30
 SERVER_ERROR = 500
-APPROVALS = ("approve", "accept_and_approve")
 NEED_REASON = NEED_NOTE
 
 log = logging.getLogger("case-system")
@@ -132,13 +130,10 @@ def decide(
     The applicant reads the `reason`, which the API calls `note`. Our `note` is for colleagues. The `file` is for one of
     the case's documents, and `details` are the other members of the action, such as `missing` or `granted`.
 
-    An approval asks for warnings, unless `confirmed` is None. If there are any, the case returns to the desk with their
-    codes, and the official decides again with these in `confirmed`.
+    If the action has warnings, the case returns to the desk with their codes. The official reads them, and decides
+    again with these codes in `confirmed`.
     """
     body = (details or {}) | ({"note": reason} if reason else {})
-    confirmed = body.get("confirmed", [])
-    if action in APPROVALS and isinstance(confirmed, list):
-        body["confirmed"] = [ALL_WARNINGS, *confirmed]
     decision = (str(uuid4()), action, *official, note, document, file and file.name, file and file.read_bytes(), number)
     with database:
         insert = "INSERT INTO decisions SELECT number, version, ?, ?, ?, ?, ?, ?, ?, ?, 0 FROM desk WHERE number = ?"
@@ -186,8 +181,6 @@ def send(database: sqlite3.Connection, api: Api) -> bool:
         database.execute("DELETE FROM decisions WHERE number = ?", [number])
         database.execute("DELETE FROM keys WHERE number = ?", [number])
     log.info("%s: %s", number, case["status"])
-    if unconfirmed := case.get("unconfirmed"):
-        log.warning("%s: check before you pay: %s", number, ", ".join(unconfirmed))
     return True
 
 
@@ -195,7 +188,7 @@ def describe_refusal(problem: Problem) -> str:
     if not problem.warnings:
         return str(problem)
     details = json.dumps({"confirmed": problem.warnings}, ensure_ascii=False)
-    return f"{problem} To approve anyway, add to --details: {details}"
+    return f"{problem} To go ahead anyway, add to --details: {details}"
 
 
 def tell(api: Api, decision: sqlite3.Row, note_key: str | None = None, file_key: str | None = None) -> Case:

@@ -15,10 +15,12 @@ from typing import Any
 import httpx2
 
 from cli.demo import joint_case_story
+from cli.demo.staff_actions import hand_in_photo
 from cli.demo.stories import DEPARTMENT, ITEM
 from services.identity.demo import PARTICULARS
 from tests.access_matrix.callers import Caller, sign_in_again
 from tests.access_matrix.objects import Parameters
+from tests.support.factories.case_actions import act_and_confirm
 from tests.support.factories.sample_files import picture
 from tests.support.servers.processes import wait_until
 
@@ -45,7 +47,7 @@ class PersonalObjects:
 
     def case_notice(self) -> Parameters:
         number = self._file()
-        return {"number": number, "sequence": str(self._work(f"cases/{number}", action="accept")["sequence"])}
+        return {"number": number, "sequence": str(self._act(number, "accept")["sequence"])}
 
     def case_to_correct(self) -> Parameters:
         number = self._file()
@@ -84,9 +86,9 @@ class PersonalObjects:
         """Make a case with a result and its file. Nobody has asked a second officer to confirm anything, so whoever
         may answer such a request gets the response that there is none."""
         number, permit = self._file(), {"file": ("permit.png", picture("PNG"))}
-        self._work(f"cases/{number}", action="accept")
+        self._act(number, "accept")
         _json_of(self._officer.api.post(f"/api/v1/cases/{number}/result/file", files=permit))
-        self._work(f"cases/{number}", action="approve")
+        self._act(number, "approve")
         return {"number": number, "request": str(uuid.uuid4())}
 
     def certificate(self) -> Parameters:
@@ -196,8 +198,8 @@ class PersonalObjects:
     def _close(self) -> tuple[str, int]:
         """File a case and let it be closed. Return its number, and the sequence of its closing."""
         number = self._file()
-        self._work(f"cases/{number}", action="accept")
-        return number, int(self._work(f"cases/{number}", action="approve")["sequence"])
+        self._act(number, "accept")
+        return number, int(self._act(number, "approve")["sequence"])
 
     def _picture(self) -> str:
         return self._upload("pictures")
@@ -210,6 +212,11 @@ class PersonalObjects:
 
     def _send(self, path: str, **payload: Any) -> dict[str, Any]:
         return _json_of(self._owner.api.post(f"/api/v1/{path}", json=payload))
+
+    def _act(self, number: str, action: str) -> dict[str, Any]:
+        if action == "approve":
+            hand_in_photo(self._owner.api, number)
+        return _json_of(act_and_confirm(self._officer.api, number, action))
 
     def _work(self, path: str, **payload: Any) -> dict[str, Any]:
         return _json_of(self._officer.api.post(f"/api/v1/{path}/actions", json=payload))

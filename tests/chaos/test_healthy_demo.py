@@ -118,7 +118,7 @@ def test_the_officer_can_approve_the_waiting_cases(people: People) -> None:
         draft = officer.get(f"{path}/result/draft").raise_for_status().json()
         result = {"digest": draft["digest"], **ENTRIES.get(case["item"], {})}
         confirmed = ["other-person"] if case["item"] == ORPHAN else []
-        response = officer.post(f"{path}/actions", json={"action": "approve", "result": result, "confirmed": confirmed})
+        response = people.send_action("officer", case["number"], "approve", result=result, confirmed=confirmed)
         assert response.is_success, (case["item"], response.text)
 
 

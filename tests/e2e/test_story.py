@@ -117,7 +117,7 @@ def test_the_access_log_shows_the_card_read_and_the_token_exchange(story):
 
 
 def test_a_request_for_correction_says_what_is_missing(story):
-    assert story.history[2]["note"] == texts.UNREADABLE
+    assert story.history[2]["note"] == texts.UPLOAD_PHOTO
 
 
 def test_the_citizen_is_notified_by_mail_and_in_the_inbox(story):

@@ -65,10 +65,13 @@ report = AddToCaseBody(
     official_name=official.name,
 )
 file = expect_type(add_to_case.sync(number, client=system, body=report, document=params["document"]), KeptFile)
-act("3", CaseAction(action="accept", official=official))
+act("3", CaseAction(action="accept", official=official, seen=params["originals"]))
 outdated = CaseAction(action="finish_step", official=official)
 refused = expect_type(act_on_case.sync(number, client=system, body=outdated, if_match='"1"'), Problem)
-closed = act("4", CaseAction(action="accept_and_approve", official=official))
+approval = CaseAction(action="accept_and_approve", official=official)
+warned = expect_type(act_on_case.sync(number, client=system, body=approval, if_match="*"), Problem)
+approval.confirmed = [error.warning for error in warned.errors]
+closed = act("4", approval)
 
 print(
     json.dumps(

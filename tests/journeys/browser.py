@@ -12,6 +12,7 @@ from urllib.parse import urljoin, urlsplit
 import httpx2
 
 from gateway.i18n import CATALOGUES
+from tests.support.factories.case_actions import Members, complete_action
 from tests.support.servers.processes import SLOW
 
 Upload = tuple[str, bytes]
@@ -254,8 +255,14 @@ class Api:
         return str(self.send(f"{path}/documents", params={"document": document}, files={"file": upload})["id"])
 
     def act(self, number: str, action: str, **details: object) -> None:
-        version = self.get(f"/cases/{number}").headers.get("ETag", "*")
-        self.send(f"/cases/{number}/actions", {"action": action, **details}, headers={"If-Match": version})
+        """Staff have seen the originals, and confirm the warnings that the response names."""
+        url = f"/api/v1/cases/{number}/actions"
+        headers = {"If-Match": self.get(f"/cases/{number}").headers.get("ETag", "*")}
+
+        def send(members: Members) -> httpx2.Response:
+            return self._http.post(url, json={"action": action, **members}, headers=headers)
+
+        _require_success(complete_action(number, details, send, self.read))
 
 
 def _require_success(response: httpx2.Response) -> Any:

@@ -47,9 +47,8 @@ class Course(Value):
         _approve_on_page(journey)
         issued = staff.read(f"/cases/{journey.number}/result/details")
         rows = [*issued["fields"], *issued["particulars"]]
-        if journey.combination.service.is_listed and not journey.doubt:
-            # The page has the list's amount in an input, which is no row of the draft. A doubtful applicant's case is
-            # approved through the API, without values.
+        if journey.combination.service.is_listed:
+            # The page has the list's amount in an input, which is no row of the draft.
             amounts = [row["value"] for row in rows if row["name"] == "amount"]
             journey.record("result.as-listed", amounts == [AMOUNT], rows)
             rows = [row for row in rows if row["name"] != "amount"]
@@ -79,7 +78,7 @@ def _inspect(journey: Journey, number: str) -> None:
 
 
 def _visit(journey: Journey) -> None:
-    """The applicant's side reads where to go. No page approves until a clerk or an officer has recorded the visit."""
+    """The applicant's side reads where to go. Nobody approves until a clerk or an officer has recorded the visit."""
     staff = journey.city.staff_api
     url = f"/cases/{journey.number}"
     version = {"_version": staff.read(url)["sequence"]}
@@ -133,7 +132,7 @@ def _confirm_warnings(journey: Journey, page: Page) -> None:
 
 
 def _approve_on_page(journey: Journey) -> None:
-    """One press approves, unless the applicant is in doubt. API clients are not asked to confirm that."""
+    """One press approves, unless the applicant is in doubt."""
     staff = journey.city.staff_api
     url = f"/cases/{journey.number}"
     press = {"action": "approve", "_version": staff.read(url)["sequence"]}
@@ -160,13 +159,9 @@ def _approve_on_page(journey: Journey) -> None:
         journey.record("identity.confirmation", not is_approved, f"one press approves, although {journey.doubt}")
     elif not is_approved:
         raise DeadEnd(f"one press does not approve: {page}")
-    if not is_approved and journey.combination.service.name == "enquiry":
-        # No client answers without confirming the doubt.
+    if not is_approved:
         _confirm_warnings(journey, page)
-    elif not is_approved:
-        staff.act(journey.number, "approve")
-        # An API client has not seen the page's entries, so it must not issue them.
-        journey.granted_line = ""
+        _require_status(journey, "closed")
 
 
 def _send_correction(journey: Journey, agent: Agent, changes: dict[str, str], document: str = "") -> None:

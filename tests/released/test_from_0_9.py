@@ -292,6 +292,6 @@ def test_a_second_claim_for_the_paid_invoice_is_warned_of(people: People, platfo
     filed = people.file("citizen2", item, form=people.example(item) | {"invoice_number": INVOICE})
     number = filed.raise_for_status().json()["number"]
     people.act("officer2", number, "accept").raise_for_status()
-    response = people.act("officer2", number, "approve", granted={"amount": "100.00"}, confirmed=["all-warnings"])
+    response = people.send_action("officer2", number, "approve", granted={"amount": "100.00"})
     assert response.status_code == 422
     assert f"repeat:{PAID}" in [error["warning"] for error in response.json()["errors"]]

@@ -35,6 +35,9 @@ async def act_on_case(
     If the response is 412, `changes` lists what has happened to the case since the version in `If-Match`. For staff,
     what only the clock has written (`case.due-soon`, `case.overdue`, `case.escalated`, `case.limit-moved`) outdates
     nothing.
+
+    Some actions need `If-Match`, among them every decision: without it the response is 428. A 422 names each missing
+    value by its `pointer`, or each unconfirmed warning by its code in `errors[].warning`.
     """
     if is_for_official(actor, action.official):
         case = await _act_for_official(services, actor, number, action, if_match, idempotency_key)

@@ -186,36 +186,33 @@ class CaseAction(Body):
     seen: list[Code] | None = Field(
         default=None,
         max_length=50,
-        description="codes of documents whose originals staff have seen. With `accept` and `accept_and_approve`, no"
-        " other document may then be missing; with `correct` and `supply` at a counter, the documents that the counter"
+        description="codes of documents whose originals staff have seen. An acceptance needs every"
+        " document that is due, as a file or in this list; with `correct` and `supply` at a counter, the documents that the counter"
         " has on paper",
     )
     newer: Literal["ask", "keep", "replace"] | None = Field(
         default=None,
         description="with `approve` and `accept_and_approve`, if the applicant has a valid certificate of a later"
-        " application about the same matter: `keep` it, which is also done if you leave this out, or `replace` it. With"
-        " `ask` nothing is approved then: the response is 422 and names the later case",
+        " application about the same matter: `keep` it, or `replace` it. Without this member, or with `ask`, nothing is"
+        " approved then: the response is 422 and names the later case",
     )
 
     granted: Form | None = Field(
         default=None,
         description="with `approve` and `accept_and_approve`: what the result says besides the applicant's answers,"
-        " such as the refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that"
-        " the result needs may be missing, and neither may its photo",
+        " such as the refunded sum. The item describes it in `result.granted`. A missing required value is 422",
     )
     result: ResultEdits | None = Field(
         default=None,
         description="with `approve` and `accept_and_approve`: the digest of the draft, and the officer's edits."
-        " It makes the checks of the officer's page, as if `granted` and `confirmed` were sent",
+        " It is needed if the draft asks for something, such as the amount of a payment. It confirms no warning",
     )
     confirmed: list[str] | None = Field(
         default=None,
         max_length=100,
-        description="with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as"
-        " `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed`,"
-        " `not-listed` and, after a correction, `form-missing` stop the approval. Add `all-warnings` to be asked about"
-        " every doubtful payment, a form that names somebody else, and a missing photo. Otherwise the response lists"
-        " some doubts about a payment as `unconfirmed`",
+        description="the codes of the warnings that a person has read and confirmed. If the action has any other"
+        " warning, nothing is done: the response is 422, and its `errors` have the `warning` code and a `detail` for"
+        " each. Unknown codes are ignored",
         examples=[["unverified"]],
     )
     confirmed_reason: Note | None = Field(
@@ -225,7 +222,7 @@ class CaseAction(Body):
     )
     withholding: Withholding | None = Field(
         default=None,
-        description="with a decision on a request for government information: the ground on which a refusal withholds"
+        description="needed to decide a request for government information: the ground on which a refusal withholds"
         " all of it, or an approval a part. `none`: the approval discloses everything. After `state-secret`,"
         " `third-party` and `internal`, a review must come before a suit. `not-applicable`: it is no such request",
     )

@@ -22,6 +22,7 @@ from PIL import Image
 from bench import citizen_pages
 from cli.demo.oidc_client import SignInFailed, sign_in
 from cli.demo.stories import ITEM, PASSWORD
+from tests.support.factories.case_actions import ANY_VERSION, list_warnings
 from tests.support.factories.demo_users import APP, People
 
 
@@ -148,8 +149,10 @@ class Steady:
             self._request("read", "citizen", "GET", path)
             self._read("citizen", f"/cases/{case}")
             if number % 2:
+                if not draft:
+                    self._hand_in(path)
                 self._request("accept", "clerk", "POST", f"{path}/actions", json={"action": "accept"})
-                self._request("approve", "officer", "POST", f"{path}/actions", json={"action": "approve"})
+                self._approve(path)
                 self._request("rate", "citizen", "POST", f"{path}/rating", json={"score": 1 + number // 2 % 5})
         if number % 4 == 0:
             self._sign_in()
@@ -172,10 +175,26 @@ class Steady:
         path = f"/api/v1/drafts/{draft['id']}"
         typed = {"base": draft["revision"], "changes": self._form}
         self._request("save a draft", "citizen", "PATCH", path, json=typed)
+        self._hand_in(path)
+        return path
+
+    def _hand_in(self, path: str) -> None:
         for document in self._documents:
             sent, file = {"document": document}, {"file": ("scan.png", PICTURE, "image/png")}
             self._request("hand in a document", "citizen", "POST", f"{path}/documents", data=sent, files=file)
-        return path
+
+    def _approve(self, path: str) -> None:
+        """All cases repeat one example, so the officer confirms warnings. Another approval can add one meanwhile."""
+        approve = partial(self._request, "approve", "officer", "POST", f"{path}/actions", headers=ANY_VERSION)
+        confirmed: list[str] = []
+        while True:
+            response = approve(json={"action": "approve", "confirmed": confirmed}, unless=422)
+            if response is None or response.is_success:
+                return
+            if not list_warnings(response):
+                self._fail("approve", response.text)
+                return
+            confirmed = confirmed + list_warnings(response)
 
     def submit_draft(self, path: str) -> httpx2.Response | None:
         """As the API says: whoever began with a previous version of the item goes on with the new one."""
@@ -236,7 +255,7 @@ class Steady:
     def _request(
         self, what: str, who: str, method: str, path: str, *, key: str = "", unless: int = 0, **sent: Any
     ) -> Any:
-        headers = self._authorization(who) | ({"Idempotency-Key": key} if key else {})
+        headers = self._authorization(who) | sent.pop("headers", {}) | ({"Idempotency-Key": key} if key else {})
         send = partial(self._connection.request, method, path, headers=headers, **sent)
         return self._record(what, send, may_retry=bool(key) or method == "GET", counted=what, unless=unless)
 

@@ -14,8 +14,10 @@ from typing import Any
 import httpx2
 import pytest
 
+from cli.demo.staff_actions import hand_in_photo
 from tests.support.e2e.problem_details import problem_of
 from tests.support.factories import sample_files
+from tests.support.factories.case_actions import DECISIONS, act_and_confirm
 
 pytestmark = pytest.mark.replicated("cases")
 
@@ -121,15 +123,15 @@ def case(people) -> str:
 @pytest.mark.bad_input("two officers who decide at once")
 @pytest.mark.no_retry
 def test_of_two_concurrent_decisions_one_wins_and_the_other_gets_412(people, case):
+    hand_in_photo(people.sign_in("citizen"), case)
     people.act("clerk", case, "accept").raise_for_status()
     officer = people.sign_in("officer")
     version = officer.get(f"{CASES}/{case}").headers["ETag"]
     start = threading.Barrier(2)
 
     def decide(action: str) -> httpx2.Response:
-        body = {"action": action, "note": "decided"}
         start.wait()
-        return officer.post(f"{CASES}/{case}/actions", json=body, headers={"If-Match": version})
+        return act_and_confirm(officer, case, action, note="decided", headers={"If-Match": version})
 
     with ThreadPoolExecutor(2) as pool:
         responses = sorted(pool.map(decide, ["approve", "refuse"]), key=lambda each: each.status_code)
@@ -138,6 +140,14 @@ def test_of_two_concurrent_decisions_one_wins_and_the_other_gets_412(people, cas
     decided = [each["event"] for each in people.history(case)][2:]
     assert decided == [f"case.{responses[0].json()['decision']}", "case.closed"]
     assert responses[1].headers["ETag"] == responses[0].headers["ETag"]
+
+
+@pytest.mark.parametrize("action", DECISIONS)
+def test_a_decision_without_a_version_is_428(people, case, action):
+    with nothing_saved(people, case):
+        body = {"action": action, "note": "decided"}
+        problem = problem_of(people.sign_in("officer").post(f"{CASES}/{case}/actions", json=body), 428)
+    assert "If-Match" in problem["detail"]
 
 
 @pytest.mark.bad_input("an action by the wrong department")

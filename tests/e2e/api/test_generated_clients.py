@@ -23,6 +23,7 @@ from tests.node import MODULES
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF
 from tests.support.fakes.case_systems import api_of, give, register_system, token_of
+from tests.support.fakes.sample_case_system import ORIGINALS
 from tests.support.repository import ROOT
 from tests.support.servers.processes import SLOW
 
@@ -124,6 +125,7 @@ def test_a_departments_system_plays_a_case_with_a_correction(
         "base": issuer,
         "system": token_of(issuer, system),
         "citizen": people.sign_in("citizen").token["access_token"],
+        "originals": ORIGINALS,
         "document": "marriage-certificate",
         "file": b64encode(PDF).decode(),
     }

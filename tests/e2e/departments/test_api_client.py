@@ -8,6 +8,7 @@ from collections.abc import Callable
 import pytest
 
 from cli.demo.stories import PASSWORD, SECRET
+from gateway.printing.specimens import draw_portrait
 from onehall.departments import (
     AccessRefused,
     Api,
@@ -54,12 +55,17 @@ def test_a_case_goes_from_its_filing_to_its_result(
     assert file["name"] == '李雷的 "scan".pdf'
     assert department_api.read_document(file["id"]) == PDF
 
-    case = api_of("clerk").act_on_case(number, {"action": "accept"})
+    citizen.add_document(number, "me.jpg", draw_portrait(), document="photo")
+    case = api_of("clerk").act_on_case(number, {"action": "accept", "seen": ["ground-proof"]})
     with pytest.raises(Problem) as changed:
         officer.act_on_case(number, {"action": "approve"}, if_match=f'"{case["sequence"] - 1}"')
     assert isinstance(changed.value, Conflict)
     assert changed.value.members["version"] == case["sequence"]
-    officer.act_on_case(number, {"action": "approve"}, if_match=f'"{case["sequence"]}"')
+    version = f'"{case["sequence"]}"'
+    with pytest.raises(Problem) as warned:
+        officer.act_on_case(number, {"action": "approve"}, if_match=version)
+    assert "other-person" in warned.value.warnings
+    officer.act_on_case(number, {"action": "approve", "confirmed": warned.value.warnings}, if_match=version)
     assert department_api.get_case(number)["decision"] == "approved"
     assert [entry["event"] for entry in department_api.get_history(number)][:2] == ["case.submitted", "case.accepted"]
     assert department_api.download_result(number).startswith(b"%PDF")
@@ -130,7 +136,8 @@ def test_colleagues_see_the_name_of_an_officer_who_acts_through_the_api(
     onehall("user", "add", name, "--name", "欧阳明", *post, "--password-stdin")
     number = people.file().raise_for_status().json()["number"]
     officer = api_of(name)
-    officer.act_on_case(number, {"action": "request_correction", "note": "It is cut off."}, if_match="*")
+    missing = [{"document": "photo", "text": "It is cut off."}]
+    officer.act_on_case(number, {"action": "request_correction", "missing": missing}, if_match="*")
     [entry] = [each for each in api_of("officer").get_history(number) if each["event"] == "case.correction-requested"]
     assert entry["actor_name"] == "欧阳明"
     onehall("user", "disable", name)

@@ -30,6 +30,7 @@ from services.notify.kinds.table import OF_NOBODY
 from services.notify.kinds.topics import WORK_DIGEST
 from tests.chaos.support.faults import replaced_process
 from tests.support.cases.transactions import SHIPPED, opened
+from tests.support.factories.case_actions import complete_action
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF
 from tests.support.fakes.case_systems import OFFICIAL, api_of, register_system
@@ -99,8 +100,12 @@ class Office:
         return {name: self.query("cases", statement, **values) for name, statement in _STORED.items()}
 
     def act(self, number: str, action: str, headers: dict[str, str], **more: Any) -> httpx2.Response:
-        payload = {"action": action, "official": OFFICIAL, **more}
-        return self.api.post(f"/api/v1/cases/{number}/actions", json=payload, headers=headers)
+        def send(members: dict[str, Any]) -> httpx2.Response:
+            return self.api.post(f"/api/v1/cases/{number}/actions", json={"action": action, **members}, headers=headers)
+
+        return complete_action(
+            number, {"official": OFFICIAL, **more}, send, lambda path: self.api.get(f"/api/v1{path}").json()
+        )
 
     def note(self, number: str, headers: dict[str, str]) -> httpx2.Response:
         payload = {"text": "Seen in our register.", "official": OFFICIAL}

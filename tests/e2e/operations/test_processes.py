@@ -11,9 +11,11 @@ import psycopg2
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
+from cli.demo.staff_actions import hand_in_photo
 from cli.local.state import ROOT
 from deploy.check import prometheus
 from onehall.contracts import topology
+from tests.support.factories.case_actions import act_and_confirm
 from tests.support.servers.processes import wait_until
 
 PROCESSES = [process.name for process in topology.processes()]
@@ -72,10 +74,9 @@ def test_one_trace_spans_the_gateway_services_events_and_scheduled_events(platfo
     filed = people.sign_in("citizen").post("/api/v1/cases", json=body, headers=headers)
     assert filed.headers["X-Request-ID"] == correlation_id
     number = filed.json()["number"]
+    hand_in_photo(people.sign_in("citizen"), number)
     for username, action in (("clerk", "accept"), ("officer", "approve")):
-        acted = {"action": action}
-        person = people.sign_in(username)
-        person.post(f"/api/v1/cases/{number}/actions", json=acted, headers=headers).raise_for_status()
+        act_and_confirm(people.sign_in(username), number, action, headers=headers).raise_for_status()
 
     wait_until("the reminder is planned", lambda: _make_due(platform, number))
     wait_until("the citizen is reminded", lambda: "rating.reminded" in _inbox_events(people, number))

@@ -163,7 +163,7 @@ def test_a_visitor_works_as_the_same_staff_while_the_year_is_not_committed(sessi
         work.act(incomplete.officer, incomplete, "request_correction", missing=[{"document": PHOTO}])
         case = work.file(item, "hall")
         work.act(STAFF.clerk, case, "accept", seen=case.documents)
-        work.act(case.officer, case, "approve")
+        work.approve(case)
         decision = text("SELECT decision FROM cases WHERE number = :number")
         assert tx.session.execute(decision, {"number": case.number}).scalar_one() == "approved"
         tx.session.rollback()

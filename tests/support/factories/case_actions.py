@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import httpx2
 
 from onehall.contracts.approval_warnings import NEED_REASON
+from tests.support.factories.id_numbers import new_credit_code
 
 DECISIONS = ("approve", "refuse", "not_accept", "accept_and_approve", "accept_and_refuse")
 ANY_VERSION = {"If-Match": "*"}
@@ -15,10 +16,14 @@ ANY_VERSION = {"If-Match": "*"}
 Members = dict[str, Any]
 
 
-def send_action(client: httpx2.Client, number: str, action: str, **members: Any) -> httpx2.Response:
+def send_action(
+    client: httpx2.Client, number: str, action: str, *, headers: Mapping[str, str] | None = None, **members: Any
+) -> httpx2.Response:
     """Send one request with exactly these members. A decision fits any version of the case."""
-    headers = ANY_VERSION if action in DECISIONS else {}
-    return client.post(f"/api/v1/cases/{number}/actions", json={"action": action, **members}, headers=headers)
+    sent = dict(headers or {})
+    if action in DECISIONS:
+        sent = ANY_VERSION | sent
+    return client.post(f"/api/v1/cases/{number}/actions", json={"action": action, **members}, headers=sent)
 
 
 def act_and_confirm(client: httpx2.Client, number: str, action: str, **members: Any) -> httpx2.Response:
@@ -58,6 +63,10 @@ def list_warnings(response: httpx2.Response) -> list[str]:
     return [error["warning"] for error in response.json().get("errors", ()) if "warning" in error]
 
 
+def lacks_photo(response: httpx2.Response) -> bool:
+    return response.status_code == httpx2.codes.UNPROCESSABLE_ENTITY and "photo" in _list_named(response, "/documents/")
+
+
 def _list_named(response: httpx2.Response, prefix: str) -> list[str]:
     pointers = [error.get("pointer", "") for error in response.json().get("errors", ())]
     return [pointer.removeprefix(prefix) for pointer in pointers if pointer.startswith(prefix)]
@@ -75,7 +84,13 @@ def _confirm(members: Members, warnings: list[str]) -> Members:
 def _find_examples(read: Callable[[str], Any], number: str, names: list[str]) -> Members:
     item = read(f"/items/{read(f'/cases/{number}')['item']}")
     fields = item["result"].get("granted", {}).get("properties", {})
-    return {name: fields[name]["examples"][0] for name in names if fields.get(name, {}).get("examples")}
+    granted = {}
+    for name in fields.keys() & names:
+        if fields[name].get("format") == "credit-code":
+            granted[name] = new_credit_code()
+        elif fields[name].get("examples"):
+            granted[name] = fields[name]["examples"][0]
+    return granted
 
 
 def _fill_in_draft(draft: dict[str, Any]) -> Members:

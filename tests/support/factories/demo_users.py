@@ -12,10 +12,10 @@ import httpx2
 from authlib.integrations.httpx_client import OAuth2Client
 
 from cli.demo.oidc_client import Client, SignInFailed, sign_in
+from cli.demo.staff_actions import hand_in_photo
 from cli.demo.stories import ITEM, PASSWORD, SECRET
 from cli.local.platform import Platform
-from tests.support.factories.case_actions import act_and_confirm, send_action
-from tests.support.factories.sample_files import picture
+from tests.support.factories.case_actions import act_and_confirm, lacks_photo, send_action
 from tests.support.servers.processes import SLOW, wait_until
 
 TEST_SECONDS = 240
@@ -29,6 +29,7 @@ class People:
         self._base = platform.environment["ONEHALL_BASE_URL"]
         self._signed_in: dict[str, OAuth2Client] = {}
         self._clients: list[OAuth2Client] = []
+        self._applicants: dict[str, str] = {}
         self._lock = threading.Lock()
         self.example = cache(self._example)
 
@@ -71,7 +72,10 @@ class People:
     def file(self, username: str = "citizen", item: str = ITEM, key: str | None = None, **more: Any) -> httpx2.Response:
         headers = {"Idempotency-Key": key or str(uuid.uuid4())}
         body = {"item": item, "form": self.example(item)} | more
-        return self.sign_in(username).post("/api/v1/cases", json=body, headers=headers)
+        response = self.sign_in(username).post("/api/v1/cases", json=body, headers=headers)
+        if response.is_success:
+            self._applicants[response.json()["number"]] = username
+        return response
 
     def file_joint(self, item: str = "birth") -> dict[str, Any]:
         """File a joint case, and return it with its parts."""
@@ -84,11 +88,9 @@ class People:
         return self.sign_in("citizen").post("/api/v1/joint-cases", json=body, headers=headers)
 
     def file_with_photo(self, username: str = "citizen", **answers: Any) -> str:
-        """File a case with the photo for its certificate, and return its number. On the pages, officers approve it only
-        with this photo."""
+        """File a case with the photo for its certificate, and return its number."""
         number = str(self.file(username, form=self.example(ITEM) | answers).raise_for_status().json()["number"])
-        sent = {"file": ("me.jpg", picture("JPEG"), "image/jpeg")}
-        self.sign_in(username).post(f"/api/v1/cases/{number}/documents?document=photo", files=sent).raise_for_status()
+        hand_in_photo(self.sign_in(username), number)
         return number
 
     def file_until_answered(self, key: str | None = None) -> str:
@@ -111,8 +113,13 @@ class People:
             return list(pool.map(lambda _: self.file(), range(count)))
 
     def act(self, username: str, number: str, action: str, **more: Any) -> httpx2.Response:
-        """Act as somebody who has seen the originals, enters the required values, and confirms every warning."""
-        return act_and_confirm(self.sign_in(username), number, action, **more)
+        """Act as somebody who has seen the originals, enters the required values, and confirms every warning. If an
+        approval needs a photo, the applicant hands it in."""
+        response = act_and_confirm(self.sign_in(username), number, action, **more)
+        if action.endswith("approve") and lacks_photo(response):
+            hand_in_photo(self.sign_in(self._applicants.get(number, "citizen")), number)
+            response = act_and_confirm(self.sign_in(username), number, action, **more)
+        return response
 
     def send_action(self, username: str, number: str, action: str, **more: Any) -> httpx2.Response:
         """Send exactly this action, once."""

@@ -24,11 +24,13 @@ from tests.support.servers.processes import kill, wait_until
 ITEM = "birth-registration"
 """A department may hand in one of its documents."""
 DOCUMENT = "marriage-certificate"
+ORIGINALS = ("birth-certificate", "parents-identity-cards", "household-register")
+"""The documents that the official has seen, because nobody uploads them."""
 MAX_BATCH_SIZE = 100
 """How many cases one call may assign."""
 
 _PROGRAM = """
-import os, threading, time
+import json, os, threading, time
 from pathlib import Path
 from departments import sample
 
@@ -36,9 +38,10 @@ def decide_all():
     database, official = sample.open_database(), ("8017", "欧阳明")
     document, paper = os.environ["DOCUMENT"], Path(os.environ["PAPER"])
     while True:
-        for [number] in database.execute("SELECT number FROM desk").fetchall():
-            # these cases repeat one example, and this official reads no warnings
-            details = {"confirmed": None}
+        for number, refusal in database.execute("SELECT number, refusal FROM desk").fetchall():
+            # these cases repeat one example, and this official confirms the warnings about that
+            _, _, warnings = (refusal or "").partition("add to --details: ")
+            details = {"seen": os.environ["ORIGINALS"].split()} | json.loads(warnings or "{}")
             sample.decide(database, number, "accept_and_approve", official, "checked", document, paper, details=details)
         time.sleep(0.05)
 
@@ -71,6 +74,7 @@ class CaseSystem:
             "CASE_SYSTEM_DATABASE": str(folder / "cases.db"),
             "PAPER": str(document_file),
             "DOCUMENT": DOCUMENT,
+            "ORIGINALS": " ".join(ORIGINALS),
         }
         self._process: subprocess.Popen[bytes] | None = None
 

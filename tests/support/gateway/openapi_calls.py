@@ -13,6 +13,7 @@ from gateway.rpc.calls import Call
 from services.cases.service import CasesService
 from services.cases.settings import CasesSettings
 from tests.support.checks.openapi_conformance import Description
+from tests.support.factories.case_actions import ANY_VERSION, Members, complete_action
 from tests.support.factories.encryption_keys import KEY
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.api import describe
@@ -70,9 +71,10 @@ class Person:
         return self.ask("POST", path, json=body)
 
     def act(self, number: str, action: str, **more: Any) -> Any:
-        return self.ask(
-            "POST", f"/cases/{number}/actions", {"If-Match": "*"}, json={"action": action, "note": "so", **more}
-        )
+        def send(members: Members) -> httpx2.Response:
+            return self.send("POST", f"/cases/{number}/actions", ANY_VERSION, json={"action": action, **members})
+
+        return complete_action(number, {"note": "so", **more}, send, self.get).raise_for_status().json()
 
     def hand_in(self, path: str, document: str) -> Any:
         return self.ask("POST", f"{path}/documents?document={document}", files={"file": ("a.pdf", PDF)})

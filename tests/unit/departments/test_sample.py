@@ -215,7 +215,7 @@ def test_run_retries_while_the_platform_is_down_and_exits_on_wrong_credentials(
     assert (done.exit_code, "wrong secret" in done.output, errors) == (1, True, [])
 
 
-def test_an_approval_asks_for_warnings_and_the_official_confirms_them(database: sqlite3.Connection, api: Any) -> None:
+def test_only_the_official_confirms_the_warnings_of_an_approval(database: sqlite3.Connection, api: Any) -> None:
     error = {"pointer": "/confirmed", "detail": "There is a warning.", "warning": "granted-before:N-0"}
     warning = Problem(422, {"errors": [error]})
     answer, api.answer = api.answer, refuse(warning)
@@ -225,4 +225,4 @@ def test_an_approval_asks_for_warnings_and_the_official_confirms_them(database: 
     api.answer = answer
     decide(database, "N-1", "approve", OFFICIAL, details={"confirmed": ["granted-before:N-0"]})
     assert send(database, api)
-    assert [action["confirmed"] for action in api.actions] == [["all-warnings"], ["all-warnings", "granted-before:N-0"]]
+    assert [action.get("confirmed") for action in api.actions] == [None, ["granted-before:N-0"]]
