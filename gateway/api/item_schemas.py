@@ -196,11 +196,13 @@ class ItemResult(BaseModel):
         " fields",
     )
     photo: str | None = Field(default=None, description="the code of the document whose photo it shows")
-    photo_is_added: bool | None = Field(default=None, description="whether API clients can approve without the photo")
+    photo_is_added: bool | None = Field(
+        default=None, description="whether a department has added the photo to the guide"
+    )
     name_is_title: bool | None = Field(default=None, description="whether the approving decision bears this `name`")
     granted: Granted | None = None
     complete: bool | None = Field(
-        default=None, description="whether nobody can approve without the required fields of `granted` and the photo"
+        default=None, description="it has no effect: every approval needs the required values and the photo"
     )
 
 

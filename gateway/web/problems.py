@@ -18,7 +18,9 @@ from gateway.auth.tokens import ClientNotKnown, InsufficientScope, ProofNeeded, 
 from gateway.files.store import FileMissing
 from gateway.i18n import API_CATALOGUES, CATALOGUES, ApiCatalogue, Catalogue, preferred
 from gateway.rpc.calls import InternalError
+from gateway.web.warning_texts import describe_warning, is_approval_warning
 from onehall.contracts import errors
+from onehall.contracts.approval_warnings import NEED_REASON
 from onehall.contracts.errors import Fault, InvalidInput, ServiceError
 
 RETRY_AFTER = "5"
@@ -345,10 +347,17 @@ def translate_errors(field_errors: list[Fault], translate: Catalogue) -> list[di
     for field_error in field_errors:
         entry = {"pointer": field_error["pointer"], "detail": _describe_for_api(field_error, translate)}
         if field_error["rule"] == "confirm":
-            # Clients written for 0.8 read the code from the end of `detail`, so it must stay there too.
             entry["warning"] = str(field_error["value"])
+            if is_approval_warning(entry["warning"]):
+                entry["detail"] = _explain_warning(entry["warning"], translate)
         translated.append(entry)
     return translated
+
+
+def _explain_warning(warning: str, translate: Catalogue) -> str:
+    """Return what the officer's page says about a warning, and how to confirm it."""
+    key = "api.confirm-with-reason" if warning in NEED_REASON else "api.confirm"
+    return translate(key, sentence=describe_warning(warning, translate), value=warning)
 
 
 def _describe_for_api(field_error: Fault, translate: Catalogue) -> str:

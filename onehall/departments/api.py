@@ -261,12 +261,12 @@ class ItemResult(TypedDict):
     photo: NotRequired[str | None]
     """the code of the document whose photo it shows"""
     photo_is_added: NotRequired[bool | None]
-    """whether API clients can approve without the photo"""
+    """whether a department has added the photo to the guide"""
     name_is_title: NotRequired[bool | None]
     """whether the approving decision bears this `name`"""
     granted: NotRequired[Granted | None]
     complete: NotRequired[bool | None]
-    """whether nobody can approve without the required fields of `granted` and the photo"""
+    """it has no effect: every approval needs the required values and the photo"""
 
 
 Age = TypedDict("Age", {"from": NotRequired[int | None], "to": NotRequired[int | None]})
@@ -980,35 +980,32 @@ class CaseAction(TypedDict):
     tracking: NotRequired[str | None]
     """with `deliver` by post: the carrier's tracking number"""
     seen: NotRequired[list[str] | None]
-    """codes of documents whose originals staff have seen. With `accept` and `accept_and_approve`, no other
-    document may then be missing; with `correct` and `supply` at a counter, the documents that the counter has
-    on paper"""
+    """codes of documents whose originals staff have seen. An acceptance needs every document that is due, as a
+    file or in this list; with `correct` and `supply` at a counter, the documents that the counter has on
+    paper"""
     newer: NotRequired[Literal["ask", "keep", "replace"] | None]
     """with `approve` and `accept_and_approve`, if the applicant has a valid certificate of a later application
-    about the same matter: `keep` it, which is also done if you leave this out, or `replace` it. With `ask`
-    nothing is approved then: the response is 422 and names the later case"""
+    about the same matter: `keep` it, or `replace` it. Without this member, or with `ask`, nothing is approved
+    then: the response is 422 and names the later case"""
     granted: NotRequired[dict[str, Any] | None]
     """with `approve` and `accept_and_approve`: what the result says besides the applicant's answers, such as the
-    refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that the
-    result needs may be missing, and neither may its photo"""
+    refunded sum. The item describes it in `result.granted`. A missing required value is 422"""
     result: NotRequired[ResultEdits | None]
-    """with `approve` and `accept_and_approve`: the digest of the draft, and the officer's edits. It makes the
-    checks of the officer's page, as if `granted` and `confirmed` were sent"""
+    """with `approve` and `accept_and_approve`: the digest of the draft, and the officer's edits. It is needed if
+    the draft asks for something, such as the amount of a payment. It confirms no warning"""
     confirmed: NotRequired[list[str] | None]
-    """with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as
-    `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed`,
-    `not-listed` and, after a correction, `form-missing` stop the approval. Add `all-warnings` to be asked
-    about every doubtful payment, a form that names somebody else, and a missing photo. Otherwise the response
-    lists some doubts about a payment as `unconfirmed`"""
+    """the codes of the warnings that a person has read and confirmed. If the action has any other warning,
+    nothing is done: the response is 422, and its `errors` have the `warning` code and a `detail` for each.
+    Unknown codes are ignored"""
     confirmed_reason: NotRequired[str | None]
     """needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note. If
     `confirmed` also has `print-reason`, the case file prints it"""
     withholding: NotRequired[
         Literal["none", "state-secret", "third-party", "internal", "not-held", "not-processed", "not-applicable"] | None
     ]
-    """with a decision on a request for government information: the ground on which a refusal withholds all of
-    it, or an approval a part. `none`: the approval discloses everything. After `state-secret`, `third-party`
-    and `internal`, a review must come before a suit. `not-applicable`: it is no such request"""
+    """needed to decide a request for government information: the ground on which a refusal withholds all of it,
+    or an approval a part. `none`: the approval discloses everything. After `state-secret`, `third-party` and
+    `internal`, a review must come before a suit. `not-applicable`: it is no such request"""
     confirmations: NotRequired[list[str] | None]
     """with `correct` and `supply`: the forms whose `statement` the person has confirmed again"""
     on_paper: NotRequired[bool | None]
@@ -1937,7 +1934,10 @@ class Api(Caller):
 
         If the response is 412, `changes` lists what has happened to the case since the version in `If-Match`. For
         staff, what only the clock has written (`case.due-soon`, `case.overdue`, `case.escalated`,
-        `case.limit-moved`) outdates nothing."""
+        `case.limit-moved`) outdates nothing.
+
+        Some actions need `If-Match`, among them every decision: without it the response is 428. A 422 names each
+        missing value by its `pointer`, or each unconfirmed warning by its code in `errors[].warning`."""
         return self.request(
             "POST",
             f"/cases/{_part(number)}/actions",

@@ -48,6 +48,8 @@ STILL_NULL = "GET /api/v1/verify/{code} 200/end_reason: it gives {'type': 'strin
 """The only difference that breaks no client. Before 0.4 the member was described as null and nothing else, which the
 usual generators of clients cannot read. The value in the response is still null."""
 DESCRIBED_AS_NULL = ("0.1/openapi", "0.2/openapi", "0.3/openapi")
+REMOVED_NAMES = {"departments.sample": {"ALL_WARNINGS", "APPROVALS"}}
+"""The deliberate breaks, which the changelog names. The sample no longer has to ask for an approval's warnings."""
 
 
 def list_released(description):
@@ -157,7 +159,8 @@ def test_commands_accept_their_released_options(release):
 def test_packages_keep_their_released_public_names(release):
     now = dict(public_interface.names("contracts")) | dict(public_interface.names("departments"))
     gone = {module: set(names) - set(now.get(module, ())) for module, names in released(release)["names"].items()}
-    assert {module: names for module, names in gone.items() if names} == {}
+    unplanned = {module: names - REMOVED_NAMES.get(module, set()) for module, names in gone.items()}
+    assert {module: names for module, names in unplanned.items() if names} == {}
 
 
 def test_the_gateway_of_the_previous_release_can_call_the_services():

@@ -187,8 +187,8 @@ class CaseAction(Body):
         default=None,
         max_length=50,
         description="codes of documents whose originals staff have seen. An acceptance needs every"
-        " document that is due, as a file or in this list; with `correct` and `supply` at a counter, the documents that the counter"
-        " has on paper",
+        " document that is due, as a file or in this list; with `correct` and `supply` at a counter, the documents"
+        " that the counter has on paper",
     )
     newer: Literal["ask", "keep", "replace"] | None = Field(
         default=None,

@@ -2,51 +2,36 @@
 
 from __future__ import annotations
 
-from decimal import Decimal
 from typing import Final
 
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
-from chassis.domain.responses.result_drafts import (
-    ANSWER_ABOUT_OTHER,
-    ANSWER_AT_COUNTER,
-    BALANCE_UNCHECKED,
-)
-from gateway.i18n import Catalogue
 from gateway.pages.cases import licence_warnings
 from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, render_confirmation
 from gateway.web.page import Page, text_in
 from gateway.web.problems import describe_error
+from gateway.web.warning_texts import describe_warning
 from onehall.contracts.approval_warnings import (
-    ABOVE_BALANCE,
-    DEREGISTERED,
     EARLIER_CASE,
-    EFFECT_PROPOSED,
     EMPLOYEE,
     FORM_MISSING,
     GRANTED_BEFORE,
     HISTORY_UNKNOWN,
-    IN_FORM,
-    LATE_RENEWAL,
     LISTED_NAME,
     MEMBER_AS_HOLDER,
     NEED_REASON,
-    NEGATIVE,
     NO_HOLDER,
     NOT_LISTED,
     NOT_PASSED,
     NOT_RECORDED,
     OTHER_PERSON,
-    PERIOD_OVER,
     POINTER,
     PRINT_REASON,
     REASON,
     RENEWAL_CHANGES,
     REPEAT,
     REVOKED_BEFORE,
-    STATED_COMPANY,
-    UNKNOWN_LIMIT,
     UNKNOWN_VALUE,
     UNREAD_FORM,
     UNVERIFIED,
@@ -55,35 +40,6 @@ from onehall.contracts.errors import InvalidInput
 
 _FIELD: Final = "_confirmed"
 _SHOWN: Final = "_notes"
-_TEXTS: Final = {
-    EFFECT_PROPOSED: "approval-warning.effect-proposed",
-    ANSWER_ABOUT_OTHER: "answer.about-other",
-    ABOVE_BALANCE: "balance.above",
-    BALANCE_UNCHECKED: "balance.unchecked",
-    ANSWER_AT_COUNTER: "answer.at-counter",
-    UNVERIFIED: "filed-by.confirm-risk",
-    NOT_RECORDED: "filed-by.confirm-not-recorded",
-    OTHER_PERSON: "filed-by.confirm-other-person",
-    EMPLOYEE: "filed-by.confirm-employee",
-    MEMBER_AS_HOLDER: "approval-warning.member-as-holder",
-    NO_HOLDER: "approval-warning.no-holder",
-    UNKNOWN_VALUE: "approval-warning.unknown-value",
-    UNKNOWN_LIMIT: "approval-warning.unknown-limit",
-    LISTED_NAME: "approval-warning.listed-name",
-    NOT_LISTED: "approval-warning.not-listed",
-    NOT_PASSED: "approval-warning.not-passed",
-    PERIOD_OVER: "approval-warning.period-over",
-    FORM_MISSING: "approval-warning.form-missing",
-    UNREAD_FORM: "approval-warning.unread-form",
-    NEGATIVE: "approval-warning.negative",
-    DEREGISTERED: "approval-warning.deregistered",
-    STATED_COMPANY: "approval-warning.stated-company",
-    REPEAT: "approval-warning.repeat",
-    GRANTED_BEFORE: "approval-warning.granted-before",
-    REVOKED_BEFORE: "approval-warning.revoked-before",
-    EARLIER_CASE: "approval-warning.earlier-case",
-    HISTORY_UNKNOWN: "approval-warning.history-unknown",
-}
 _IDENTITY_TITLES: Final = {
     UNVERIFIED: "filed-by.confirm-title",
     NOT_RECORDED: "filed-by.confirm-title",
@@ -175,17 +131,6 @@ async def ask_to_confirm(
         reason_field=reason,
     )
     return render_confirmation(page, question, 422 if reason and reason.error else 200)
-
-
-def describe_warning(warning: str, translate: Catalogue) -> str:
-    kind, _, about = warning.partition(":")
-    if kind == LATE_RENEWAL:
-        return translate("renewal.confirm-late", day=translate.day(about))
-    if kind == ABOVE_BALANCE and about:
-        return translate("balance.confirm", amount=f"{Decimal(about):,.2f}")
-    if warning == OTHER_PERSON + IN_FORM:
-        return translate("approval-warning.other-in-form")
-    return translate(_TEXTS[kind], number=about)
 
 
 def _reason_field(page: Page, posted: FormData, error: InvalidInput, *, is_printed: bool) -> ReasonField:

@@ -28,6 +28,7 @@ from gateway.questions.answer_text import answer_in_words, in_words
 from gateway.web.outcome_words import WORDING_FIELD, find_wording
 from gateway.web.page import text_in
 from gateway.web.problems import describe_error
+from gateway.web.warning_texts import describe_warning
 from onehall.contracts.errors import Fault
 
 _POINTER: Final = "/result/"
@@ -250,5 +251,5 @@ def _describe_notes(file: CaseFile, translate: Catalogue) -> list[str]:
     if not notes:
         return []
     of_licence = licence_warnings.describe_with_titles(notes, licence_warnings.list_titles(file), translate)
-    sentences = (of_licence.get(note) or approval_warnings.describe_warning(note, translate) for note in notes)
+    sentences = (of_licence.get(note) or describe_warning(note, translate) for note in notes)
     return list(dict.fromkeys(sentences))

@@ -28,7 +28,7 @@ from tests.support.factories.demo_users import APP, People
 
 def _picture() -> bytes:
     made = BytesIO()
-    Image.new("RGB", (60, 40), "white").save(made, "PNG")
+    Image.new("RGB", (358, 441), "white").save(made, "PNG")
     return made.getvalue()
 
 

@@ -8,11 +8,14 @@ import pytest
 
 from gateway.i18n import API_CATALOGUES, CATALOGUES, LANGUAGES
 from gateway.web import problems
-from onehall.contracts.errors import ActionNotAllowed, NotFound
+from onehall.contracts import action_warnings, approval_warnings
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
+from tests.contract.test_approval_warnings import list_declared
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client, make_token
 
 ENGLISH = {"Accept-Language": "en"}
 PAGE_WORDS = re.compile(r"\b(pages?|reload|browser|click|press|tick|sign in|your account)\b", re.IGNORECASE)
+WITH_DAY = ("late-renewal", "renewal-early", "renewal-expired", "renewal-gap", "extends-licence", "shortens-licence")
 ONLY_ON_PAGES = (problems.CROSS_SITE, problems.OPENED_BY_ANOTHER, problems.EMPTY_FORM)
 
 
@@ -52,6 +55,35 @@ def test_409_says_what_to_request() -> None:
     client = make_gateway_client(FakeRpc({"cases.act_on_case": ActionNotAllowed("approve", "submitted", ["accept"])}))
     response = client.post("/api/v1/cases/OH-1/actions", json={"action": "approve"}, headers=bearer() | ENGLISH)
     assert response.json()["detail"].endswith("`GET` the resource to read its state. What you can do now: accept.")
+
+
+def send_warnings(warnings: list[str], language: str = "en") -> list[dict[str, str]]:
+    faults = [Fault(pointer="/confirmed", rule="confirm", value=warning) for warning in warnings]
+    client = make_gateway_client(FakeRpc({"cases.act_on_case": InvalidInput(faults)}))
+    headers = bearer() | {"Accept-Language": language, "If-Match": "*"}
+    response = client.post("/api/v1/cases/OH-1/actions", json={"action": "approve"}, headers=headers)
+    assert response.status_code == 422
+    return list(response.json()["errors"])
+
+
+def test_422_names_each_warning_with_its_code_and_says_what_to_do() -> None:
+    paid, deregistered = send_warnings(["granted-before:OH-0", "deregistered"])
+    assert (paid["warning"], deregistered["warning"]) == ("granted-before:OH-0", "deregistered")
+    assert paid["detail"].startswith("Case OH-0 has already approved this payment")
+    assert paid["detail"].endswith("add this code to `confirmed`: granted-before:OH-0")
+    assert "`confirmed_reason`" in deregistered["detail"]
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_every_warning_has_a_sentence_of_its_own(language: str) -> None:
+    kinds = list_declared() - {approval_warnings.PHOTO_MISSING}
+    kinds |= {value for name, value in vars(action_warnings).items() if name.isupper()}
+    warnings = [f"{kind}:2027-03-01" if kind in WITH_DAY else kind for kind in kinds]
+    errors = send_warnings(warnings, language)
+    assert [error["warning"] for error in errors] == warnings
+    assert len({error["detail"].removesuffix(error["warning"]) for error in errors}) == len(kinds)
+    general = API_CATALOGUES[language]("rule.confirm", value="")
+    assert [error["warning"] for error in errors if error["detail"].startswith(general)] == []
 
 
 @pytest.mark.parametrize("accept", ["text/html", "application/json"])
