@@ -7,6 +7,7 @@ from typing import Final
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
+from chassis.domain.responses.case_file import CaseFile
 from gateway.pages.cases import licence_warnings
 from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, render_confirmation
 from gateway.web.page import Page, text_in
