@@ -67,7 +67,7 @@ from gateway.pages.casework import (
     undo_entry,
 )
 from gateway.pages.city.routes import ROUTERS as CITY
-from gateway.pages.companies import members, memberships
+from gateway.pages.companies import members, memberships, rights
 from gateway.pages.counter import (
     account_recovery,
     application_form,
@@ -268,6 +268,7 @@ for prefix in ("", APP_CHANNEL.base):
     _add(preview.router, prefix)
     _add(memberships.router, prefix)
     _add(members.router, prefix)
+    _add(rights.router, prefix)
     _add(postal_address.router, prefix + members.router.prefix)
 _add(guardianships.router, VISIT_CHANNEL.base)
 _add(counter_companies.router, VISIT_CHANNEL.base)

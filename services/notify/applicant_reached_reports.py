@@ -33,10 +33,8 @@ _COPIES: Final = """
         AND d.channel <> ALL (CAST(:extra AS text[]))
 """
 _IS_COPY: Final = "m.event_id = own.event_id AND own.recipient IN (m.recipient, m.on_behalf_of)"
-# somebody who has left a company keeps its messages, but cannot act on them
-_CAN_ACT: Final = (
-    "(m.id = own.id OR EXISTS (SELECT FROM company_members WHERE company = own.recipient AND account = m.recipient))"
-)
+# every member who got a copy has left, and the copies have gone with them
+_HAS_NO_READER: Final = "bool_and(starts_with(m.recipient, 'company:') AND d.id IS NULL)"
 
 # The latest request of a case and its reminders count together, and the newest of these messages has the result. It is
 # pending while a message may still arrive, but for one day at most. A notice on an extra channel may never be seen.
@@ -52,8 +50,9 @@ _CHANGED = text(
     ) AS times
     CROSS JOIN LATERAL (
         SELECT CASE
-            WHEN bool_or(m.read_at IS NOT NULL AND {_CAN_ACT} OR d.status IN ('sent', 'delivered')) THEN 'reached'
+            WHEN bool_or(m.read_at IS NOT NULL OR d.status IN ('sent', 'delivered')) THEN 'reached'
             WHEN count(d.id) = 0 AND newest.reach = 'reached' THEN 'reached'
+            WHEN {_HAS_NO_READER} THEN 'unreached'
             WHEN bool_and(d.status = 'failed') OR min(m.at) < now() - interval '1 day'
                 OR newest.answer_by <= current_date THEN 'unreached'
             ELSE 'pending'
@@ -90,8 +89,8 @@ _CHANGED_CALLS = text(
     SELECT CAST(own.id AS text) AS id, own.number, own.event, own.reach AS previous, result.reach, result.readers
     FROM watched JOIN messages AS own USING (id)
     CROSS JOIN LATERAL (
-        SELECT array_agg(DISTINCT m.recipient) FILTER (WHERE {_CAN_ACT}) AS readers, CASE
-            WHEN bool_or(m.read_at IS NOT NULL AND {_CAN_ACT}) THEN 'reached'
+        SELECT array_agg(DISTINCT m.recipient) AS readers, CASE
+            WHEN bool_or(m.read_at IS NOT NULL) THEN 'reached'
             WHEN own.reach = 'offline' THEN 'offline'
             WHEN bool_or(d.status IN ('sent', 'delivered')) THEN 'reached'
             WHEN bool_and(d.status = 'failed')

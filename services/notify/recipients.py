@@ -8,7 +8,8 @@ What demands action then takes the first way that works:
 4. a call by an officer (`applicant_reached_reports`).
 
 A company keeps a message of its own for each event. Nobody reads it: it records whether the company was reached, and
-holds the notification while no member can get it. The members' copies name the company in `on_behalf_of`.
+holds the notification while no member can get it. The members' copies name the company in `on_behalf_of`, and
+are deleted when the member's rights no longer cover them.
 """
 
 from __future__ import annotations
@@ -24,13 +25,16 @@ from onehall.contracts.actors import Mandate, is_company
 from onehall.contracts.authorization import Target, is_in_scope
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseSubmitted, CompanyChanged, CompanyMembersChanged
+from onehall.contracts.events.companies import REJOINS
 from services.notify import store
 from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
 from services.notify.kinds.table import (
     COMPANY_INVITED,
     MEMBER_REMOVED,
     NEW_REPRESENTATIVE,
+    OF_COMPANIES,
     REPRESENTATIVE_REPLACED,
+    RIGHTS_CHANGED,
     kind_of,
 )
 from services.notify.kinds.topics import ACTION
@@ -44,11 +48,18 @@ _JOIN = text(
     "INSERT INTO company_members (company, account, items) VALUES (:company, :account, :items)"
     " ON CONFLICT (company, account) DO UPDATE SET items = excluded.items"
 )
-_LEAVE = text(
+_LEAVE = text("DELETE FROM company_members WHERE company = :company AND account = :account")
+_COPIES = text(
     """
-    WITH gone AS (DELETE FROM company_members WHERE company = :company AND account = :account)
+    SELECT CAST(event_id AS text) AS event_id, event, on_behalf_of AS recipient, at, number, item FROM messages
+    WHERE recipient = :account AND on_behalf_of = :company AND event <> ALL (CAST(:about_members AS text[]))
+    """
+)
+_DELETE_COPIES = text(
+    """
+    WITH gone AS (DELETE FROM messages WHERE recipient = :account AND event_id = ANY (CAST(:events AS uuid[])))
     DELETE FROM deliveries
-    WHERE recipient = :account AND on_behalf_of = :company AND status = 'pending' AND event <> :kept
+    WHERE recipient = :account AND event_id = ANY (CAST(:events AS uuid[])) AND status = 'pending'
     """
 )
 _HELD = text(
@@ -118,12 +129,15 @@ def follow_members(session: Session, envelope: Envelope) -> None:
     if event.change == "invited":
         _announce(session, envelope, COMPANY_INVITED, event.account)
     elif event.change == "left":
-        # a representative whom release 0.5 has replaced learns it only from the message about the new one
-        session.execute(_LEAVE, member | {"kept": NEW_REPRESENTATIVE})
+        session.execute(_LEAVE, member)
+        if event.cause != REJOINS:
+            _delete_copies(session, event, _list_copies(session, event))
         if event.cause in _TEXT_OF_CAUSE:
             _announce(session, envelope, _TEXT_OF_CAUSE[event.cause], event.account)
     elif event.change == "joined":
         _join(session, event)
+        if event.cause == "changed":
+            _announce(session, envelope, RIGHTS_CHANGED, event.account)
         if event.role == "representative":
             for account in session.execute(_MEMBERS, member).scalars().all():
                 _announce(session, envelope, NEW_REPRESENTATIVE, account)
@@ -137,6 +151,26 @@ def _join(session: Session, event: CompanyMembersChanged) -> None:
     for notice, target in zip(held, _list_targets(session, held), strict=True):
         if _is_covered(target, items):
             _notify_member(session, notice, event.account, _channels_of(notice, NOTIFICATION_CHANNELS))
+    if items:
+        _delete_copies(session, event, _select_uncovered(session, _list_copies(session, event), items))
+
+
+def _list_copies(session: Session, event: CompanyMembersChanged) -> list[store.Notice]:
+    """List the company's notifications in a member's inbox. Those about the membership are the person's own."""
+    values = {"company": event.company, "account": event.account, "about_members": list(OF_COMPANIES)}
+    return [store.Notice(**row._mapping) for row in session.execute(_COPIES, values)]
+
+
+def _select_uncovered(session: Session, notices: Sequence[store.Notice], items: Sequence[str]) -> list[store.Notice]:
+    uncovered = []
+    for notice, target in zip(notices, _list_targets(session, notices), strict=True):
+        if not _is_covered(target, items):
+            uncovered.append(notice)
+    return uncovered
+
+
+def _delete_copies(session: Session, event: CompanyMembersChanged, copies: Sequence[store.Notice]) -> None:
+    session.execute(_DELETE_COPIES, {"account": event.account, "events": [copy.event_id for copy in copies]})
 
 
 def _list_targets(session: Session, notices: Sequence[store.Notice]) -> list[Target]:

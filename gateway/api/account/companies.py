@@ -46,7 +46,7 @@ async def invite_member(
     services: Services, actor: ActorOfKnownClient, membership: Id, invitation: MemberInvitation
 ) -> Response:
     """Invite somebody to the company of the caller's own membership. The response does not show whether this person has
-    an account."""
+    an account. Somebody who is already a member gets the new rights at once, and the id is that of their membership."""
     arguments = (membership, invitation.person, invitation.role, invitation.items)
     return JSONResponse({"id": await services.by(actor).call(identity.invite_member, *arguments)}, status_code=201)
 

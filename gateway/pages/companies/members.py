@@ -2,27 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import Annotated
 
 from fastapi import Query
 from starlette.datastructures import FormData
-from starlette.responses import RedirectResponse, Response
+from starlette.responses import Response
 
 from chassis.domain.confirmed_warnings import list_unconfirmed
 from gateway.auth.sessions import ACTING_COOKIES
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.access_log import PAGE_SIZE, client_name, merge_entries
-from gateway.pages.companies.memberships import PATH, after_change, errors_of
-from gateway.rpc.catalogue_cache import ItemSearch
+from gateway.pages.companies.memberships import PATH, after_change
 from gateway.rpc.methods import identity
 from gateway.web import confirmed_warnings
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
-from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.action_warnings import ONLY_REPRESENTATIVE
-from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.companies import HANDLER, MAX_ITEMS
+from onehall.contracts.errors import InvalidInput, NotFound
 
 router = Router(prefix=PATH + "/{membership:code}")
 
@@ -35,7 +31,7 @@ async def show_company(page: ThisPage, membership: str) -> Response:
         "companies/company.html",
         company=company,
         names=await page.items.names(codes) if codes else {},
-        is_invited="invited" in page.request.query_params,
+        saved=page.request.query_params.get("saved"),
     )
 
 
@@ -92,58 +88,6 @@ async def _ask_before_removing(page: Page, membership: str, posted: FormData) ->
         confirming_fields=confirmed_warnings.make_fields(warnings),
     )
     return render_confirmation(page, question)
-
-
-@router.get("/invite")
-async def show_invitation(page: ThisPage, membership: str) -> Response:
-    return await _form(page, membership, {"person": "", "role": HANDLER, "find": ""}, (), {})
-
-
-@router.post("/invite")
-async def invite(page: ThisPage, membership: str) -> Response:
-    posted = await page.form()
-    filled = {name: text_in(posted, name) for name in ("person", "role", "find")}
-    items = [str(code) for code in posted.getlist("items")]
-    errors = {}
-    if filled["role"] == "restricted" and not 0 < len(items) <= MAX_ITEMS:
-        # without items, the handler would get all of them
-        errors = {"items": page.translate("companies.choose-items", most=MAX_ITEMS)}
-    elif filled["role"] != "restricted" and items:
-        errors = {"items": page.translate("companies.items-need-role")}
-    if errors or "_search" in posted:
-        return await _form(page, membership, filled, items, {} if "_search" in posted else errors)
-    try:
-        await page.call(
-            identity.invite_member, membership, filled["person"], HANDLER if items else filled["role"], items
-        )
-    except InvalidInput as invalid:
-        return await _form(page, membership, filled, items, errors_of(page, invalid))
-    return after_change(page, f"/{membership}?invited=1")
-
-
-async def _form(
-    page: Page, membership: str, filled: dict[str, str], items: Sequence[str], errors: dict[str, str]
-) -> Response:
-    company = await page.call(identity.get_company, membership)
-    if company["own"]["role"] == HANDLER:
-        raise NotPermitted("invite_member")
-    if not company["can_invite"]:
-        # the representative has left, which the company's page explains
-        return RedirectResponse(page.request.url.path.removesuffix("/invite"), 303)
-    choices = await item_choices(page, ItemSearch(q=filled["find"], online=True, audience="organisation"), "")
-    # ticks from an earlier search stay
-    others = [code for code in items if code not in choices.labels]
-    names = await page.items.names(others) if others else {}
-    return page.render(
-        "companies/invite.html",
-        422 if errors else 200,
-        company=company,
-        filled=filled,
-        chosen=items,
-        labels={code: page.translate.pick(name) for code, name in names.items()} | choices.labels,
-        has_search=choices.has_more or bool(choices.q),
-        faults=errors,
-    )
 
 
 @router.get("/access-log")

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Final
 
 from onehall.contracts.events.base import Event, LongText
+
+REJOINS: Final = "rejoins"
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,6 +18,8 @@ class CompanyMembersChanged(Event):
     `change` is `invited` (no member yet), `joined` (a member with this `role` and these `items` from now on) or `left`.
     Somebody who joins as `representative` is the new one. `items` are separated by spaces, and `-` stands for all.
     `cause` says that somebody has left because they were `removed` by a manager, or `replaced` as the representative.
+    With `rejoins`, the next event makes the same person a member again. With `changed`, they have joined because a
+    manager has changed their rights.
     """
 
     type = "company.members-changed"

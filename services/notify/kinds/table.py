@@ -31,6 +31,7 @@ COMPANY_INVITED: Final = "company.invited"
 NEW_REPRESENTATIVE: Final = "company.representative-changed"
 REPRESENTATIVE_REPLACED: Final = "company.representative-replaced"
 MEMBER_REMOVED: Final = "company.member-removed"
+RIGHTS_CHANGED: Final = "company.rights-changed"
 REPLY_NOT_COUNTED: Final = "rating.reply-not-counted"
 UNSTAFFED: Final = "work.unstaffed"
 OF_NOBODY: Final = "work.escalating-department"
@@ -265,6 +266,7 @@ OF_COMPANIES: Final = _by_name(
     Kind(NEW_REPRESENTATIVE, ACTION, Audience.PERSON, pages.COMPANIES, fields.LINK, Reference.NOTHING),
     Kind(REPRESENTATIVE_REPLACED, ACTION, Audience.PERSON, pages.COMPANIES, fields.LINK, Reference.NOTHING),
     Kind(MEMBER_REMOVED, ACTION, Audience.PERSON, pages.COMPANIES, fields.LINK, Reference.NOTHING),
+    Kind(RIGHTS_CHANGED, ACTION, Audience.PERSON, pages.COMPANIES, fields.LINK, Reference.NOTHING),
 )
 """The one event `company.members-changed` causes all of these."""
 

@@ -146,6 +146,7 @@ short-subjects:
   company.invited: Invited by a company
   company.representative-replaced: Your role has ended
   company.member-removed: Your role has ended
+  company.rights-changed: Your role was changed
   company.representative-changed: New representative
   case.escalated: Overdue case
   case.escalated-further: Overdue case
@@ -1186,6 +1187,10 @@ events:
       You were removed from the company's members, and no longer see its applications. Your own applications are not affected.
 
       If this is wrong, ask its legal representative to invite you again.
+  company.rights-changed:
+    subject: "What you may do for this company has changed"
+    body: |
+      The legal representative or a manager has changed your role or your services. “My companies” shows what you may do now.
   company.representative-changed:
     subject: "The legal representative of your company was updated"
     body: |

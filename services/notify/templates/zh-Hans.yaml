@@ -1068,6 +1068,10 @@ events:
       您已被移出企业成员，不能再查看该企业的申请。您本人的申请不受影响。
 
       如有错误，请联系法定代表人重新邀请您。
+  company.rights-changed:
+    subject: "您为该企业办事的权限已变更"
+    body: |
+      法定代表人或管理人员调整了您的角色或可办事项。您现在的权限可在“我的企业”查看。
   company.representative-changed:
     subject: "您所在企业的法定代表人信息已更新"
     body: |

@@ -1068,6 +1068,10 @@ events:
       您已被移出企業成員，不能再查看該企業的申請。您本人的申請不受影響。
 
       如有錯誤，請聯絡法定代表人重新邀請您。
+  company.rights-changed:
+    subject: "您為該企業辦事的權限已變更"
+    body: |
+      法定代表人或管理人員調整了您的角色或可辦事項。您現在的權限可在「我的企業」查看。
   company.representative-changed:
     subject: "您所在企業的法定代表人資料已更新"
     body: |

@@ -53,6 +53,9 @@ class Company:
     def inboxes(self):
         return [each for each in self.sql("SELECT recipient FROM messages") if each != COMPANY]
 
+    def list_events(self, account):
+        return sorted(message.event for message in self.do(store.list_messages, account, None, 9))
+
     def mails(self):
         return self.sql("SELECT recipient FROM deliveries WHERE channel = 'mail'")
 
@@ -75,6 +78,31 @@ def test_members_are_notified_of_their_services_until_they_leave(company):
     company.change("a", "left")
     company.notify()
     assert company.mails() == ["b", "b"]
+
+
+@pytest.mark.parametrize(
+    ("cause", "kept"),
+    [("removed", ["company.member-removed"]), ("replaced", ["company.representative-replaced"]), ("-", [])],
+)
+def test_whoever_leaves_loses_the_companys_notifications(company, cause, kept):
+    company.change("leaves")
+    company.change("stays")
+    company.notify()
+    company.change("leaves", "left", cause=cause)
+    assert company.list_events("leaves") == kept
+    assert company.list_events("stays") == [REQUEST]
+
+
+@pytest.mark.parametrize(("items", "kept"), [("road", []), ("food road", [REQUEST]), ("-", [REQUEST])])
+def test_a_member_with_other_rights_keeps_only_what_these_cover(company, items, kept):
+    company.change("a")
+    company.change("b")
+    company.notify()
+    company.change("a", "left", cause="rejoins")
+    company.change("a", items=items, cause="changed")
+    expected = [*kept, "company.rights-changed"]
+    assert company.list_events("a") == expected
+    assert company.sql("SELECT event FROM deliveries WHERE recipient = 'a' AND channel = 'mail'") == expected
 
 
 @pytest.mark.parametrize(("event", "page"), [("draft.expiring", "/cases"), ("reminder.apply-now", "/items/food/apply")])

@@ -69,8 +69,11 @@ class CompanyMember:
         """The authorization details of the member's tokens (RFC 9396), or None without a restriction."""
         return {"type": MANDATE, "items": list(self.items)} if self.items else None
 
+    def can_manage(self, other: CompanyMember) -> bool:
+        return other.role in MANAGED_ROLES[self.role]
+
     def can_remove(self, other: CompanyMember) -> bool:
-        return other.id == self.id or other.role in MANAGED_ROLES[self.role]
+        return other.id == self.id or self.can_manage(other)
 
 
 def invalid(pointer: str, rule: str, value: object = None) -> InvalidInput:

@@ -17,6 +17,7 @@ from onehall.contracts import typed
 from onehall.contracts.action_warnings import ONLY_REPRESENTATIVE
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
 from onehall.contracts.events import CompanyMembersChanged
+from onehall.contracts.events.companies import REJOINS
 from onehall.contracts.responses.companies import MANAGER, MAX_COMPANIES, MAX_MANAGERS, MAX_MEMBERS, REPRESENTATIVE
 from services.identity.authentication.auth_factors.sign_in_methods import require_not_refused
 from services.identity.core import store as identity_store
@@ -65,12 +66,11 @@ def lock_as_manager(tx: Transaction, membership: object) -> CompanyMember:
 
 def invite(tx: Transaction, membership: str, person: object, role: str, items: Sequence[str] = ()) -> str:
     """Invite the owner of a phone or ID number, and return the invitation's id. Nothing shows whether they have an
-    account. It replaces an open invitation to the same number, and a member who accepts it gets the new rights."""
+    account. It replaces an open invitation to the same number. A member gets the new rights at once, and the id is that
+    of their membership."""
     session, vault = tx.session, tx.keys.vault
     own = lock_as_manager(tx, membership)
-    if role not in MANAGED_ROLES[own.role]:
-        raise invalid("/role", "enum", list(MANAGED_ROLES[own.role]))
-    covered = require_items(role, items)
+    covered = _require_rights(own, role, items)
     phone = typed.phone(person) if isinstance(person, str) else None
     number = (PHONE, phone) if phone else require_document(person, "/person")
     invited, index = persons.find(session, vault, *number), vault.encrypt(own.company, *number).index
@@ -78,6 +78,9 @@ def invite(tx: Transaction, membership: str, person: object, role: str, items: S
         raise invalid("/person", "not", "yourself")
     members = store.list_members(session, own.company, tx.now)
     _require_representative(members, "invite_member")
+    member = find_member(members, str(invited))
+    if member is not None and own.can_manage(member):
+        return change_rights(tx, member.id, role, covered)
     indexes = vault.indexes(*number)
     if earlier := next((each for each in members if each.named_index in indexes and own.can_remove(each)), None):
         if (earlier.role, earlier.items) == (role, covered):
@@ -86,8 +89,7 @@ def invite(tx: Transaction, membership: str, person: object, role: str, items: S
         members.remove(earlier)
     if len(members) >= MAX_MEMBERS:
         raise invalid("/person", "maxItems", MAX_MEMBERS)
-    if role == MANAGER and sum(each.role == MANAGER for each in members) >= MAX_MANAGERS:
-        raise invalid("/role", "maxItems", MAX_MANAGERS)
+    _require_room_in_role(members, role)
     enforce_rate_limit(tx, [tx.keys.limits.bucket(COMPANY_INVITATION, own.company)])
     invitation = CompanyMember(
         str(uuid.uuid4()), own.company, invited, role, tx.now, tx.actor.subject, covered, mask(*number), index
@@ -97,6 +99,42 @@ def invite(tx: Transaction, membership: str, person: object, role: str, items: S
     if invited is not None:
         publish(tx, invitation, "invited")
     return invitation.id
+
+
+def change_rights(tx: Transaction, membership: str, role: str, items: Sequence[str] = ()) -> str:
+    """Give a member other rights, and return the id of their membership. Its tokens carry the rights, so the membership
+    ends with them, and a new one begins."""
+    member = _lock_company_of(tx, membership)
+    members = store.list_members(tx.session, member.company, tx.now)
+    caller = find_member(members, require_known_client(tx.actor))
+    if caller is None or member.is_invitation:
+        raise NotFound("company")
+    own = lock_as_manager(tx, caller.id)
+    if not own.can_manage(member):
+        raise NotPermitted("manage_company")
+    covered = _require_rights(own, role, items)
+    if (role, covered) == (member.role, member.items):
+        return member.id
+    members.remove(member)
+    _require_room_in_role(members, role)
+    remove(tx, member, REJOINS)
+    # recovery from a stolen account finds by `offered_by` whom the thief has given rights
+    changed = replace(member, offered_at=tx.now, offered_by=tx.actor.subject)
+    changed = replace(changed, id=str(uuid.uuid4()), role=role, items=covered)
+    store.add(tx.session, changed)
+    publish(tx, changed, "joined", "changed")
+    return changed.id
+
+
+def _require_rights(giver: CompanyMember, role: str, items: Sequence[str]) -> tuple[str, ...]:
+    if role not in MANAGED_ROLES[giver.role]:
+        raise invalid("/role", "enum", list(MANAGED_ROLES[giver.role]))
+    return require_items(role, items)
+
+
+def _require_room_in_role(members: Sequence[CompanyMember], role: str) -> None:
+    if role == MANAGER and sum(member.role == MANAGER for member in members) >= MAX_MANAGERS:
+        raise invalid("/role", "maxItems", MAX_MANAGERS)
 
 
 def accept(tx: Transaction, membership: str) -> None:
@@ -114,7 +152,7 @@ def accept(tx: Transaction, membership: str) -> None:
         raise ActionNotAllowed("accept_membership", REPRESENTATIVE)
     require_room(tx, person, invitation.company)
     if previous := find_member(members, person):
-        remove(tx, previous)
+        remove(tx, previous, REJOINS)
     accepted = {"person": person, "accepted_at": tx.now, "named": None, "named_index": None}
     # the end of the previous membership has ended this invitation, too
     store.update_member(tx.session, invitation.id, **accepted, ended_at=None, ended_by=None)
@@ -172,11 +210,13 @@ def move_all(tx: Transaction, source: str, account: str) -> None:
     """Move memberships to the person's other account. Where both are members, the wider rights stay."""
     for member in _lock_memberships(tx, source):
         other = find_member(store.list_members(tx.session, member.company, tx.now), account)
-        remove(tx, member)
-        if other is None or _rights(other) < _rights(member):
-            if other is not None:
-                remove(tx, other)
-            join(tx, replace(member, id=str(uuid.uuid4()), person=account))
+        if other is not None and _rights(other) >= _rights(member):
+            remove(tx, member)
+            continue
+        remove(tx, member, REJOINS)
+        if other is not None:
+            remove(tx, other, REJOINS)
+        join(tx, replace(member, id=str(uuid.uuid4()), person=account))
     store.move(tx.session, source, account)
 
 
@@ -231,7 +271,7 @@ def join(tx: Transaction, member: CompanyMember) -> None:
 
 
 def remove(tx: Transaction, member: CompanyMember, cause: str = "-") -> None:
-    """End a membership or an invitation. With a `cause` (`CompanyMembersChanged`), the member is notified."""
+    """End a membership or an invitation. `CompanyMembersChanged` explains the `cause`."""
     store.update_member(tx.session, member.id, ended_at=tx.now, ended_by=tx.actor.hand)
     if not member.is_invitation:
         # otherwise they could come back, or bring somebody in, after they have left

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from onehall.contracts import access
 from onehall.contracts.errors import NotPermitted
+from onehall.contracts.events.companies import REJOINS
 from onehall.contracts.responses.companies import REPRESENTATIVE, CompanyFacts, Confirmation, LicenceChange
 from services.identity.authentication.counter_presence.domain import CLERK, ID_NUMBER
 from services.identity.core.assurance import COUNTER
@@ -72,7 +73,7 @@ def appoint(tx: Transaction, company: str, person: str, licence: Licence, proof:
         return own.id
     members.require_room(tx, person, company)
     if own is not None:
-        members.remove(tx, own)
+        members.remove(tx, own, REJOINS)
     if previous is not None:
         members.remove(tx, previous, "replaced")
     has_others = any(each not in (previous, own) for each in everybody)

@@ -24,6 +24,7 @@ class CompanyEntrypoints(IdentityBase):
     list_company_access_log = rpc_in_transaction(queries.list_access_log)
     confirm_company = rpc_in_transaction(representatives.confirm)
     invite_member = rpc_in_transaction(members.invite)
+    change_member_rights = rpc_in_transaction(members.change_rights)
     accept_membership = rpc_in_transaction(members.accept)
     end_membership = rpc_in_transaction(members.end)
     review_members = rpc_in_transaction(members.review)

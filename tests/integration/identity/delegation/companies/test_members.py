@@ -147,6 +147,37 @@ def test_a_second_invitation_changes_a_members_rights(owner):
     assert [(each["role"], each["items"]) for each in handler.memberships()] == [("manager", [])]
 
 
+def test_rights_are_narrowed_without_the_members_consent(owner):
+    by_list, by_number = owner.add("manager"), owner.add()
+    invited = new_person(owner.driver)
+    by_list.invite(invited.number)
+    owner.do(members.change_rights, by_list.id, "handler", ["food"])
+    owner.invite(by_number.number, items=["food"])
+    for member in (by_list, by_number):
+        (membership,) = member.memberships()
+        assert (membership["role"], membership["items"], membership["is_invitation"]) == ("handler", ["food"], False)
+        with pytest.raises(NotFound):
+            member.company()
+    assert invited.memberships() == [], "a former manager brings nobody in"
+
+
+def test_nobody_changes_their_own_rights_or_those_of_an_equal(driver, owner):
+    manager, colleague, handler = owner.add("manager"), owner.add("manager"), owner.add(items=["food"])
+    for error, person, member, role in (
+        (NotPermitted, handler, handler.id, "handler"),
+        (NotPermitted, manager, manager.id, "handler"),
+        (NotPermitted, manager, colleague.id, "handler"),
+        (NotPermitted, manager, owner.id, "handler"),
+        (InvalidInput, manager, handler.id, "manager"),
+        (InvalidInput, owner, handler.id, "representative"),
+        (NotFound, owner, owner.invite(new_id_number()), "manager"),
+        (NotFound, new_owner(driver), handler.id, "handler"),
+    ):
+        with pytest.raises(error):
+            person.do(members.change_rights, member, role)
+    assert owner.do(members.change_rights, handler.id, "handler", ["food"]) == handler.id
+
+
 def test_each_role_manages_only_lower_ones(driver, owner):
     manager = owner.add("manager")
     handler, colleague = manager.add(), manager.add()
@@ -191,7 +222,7 @@ def test_letters_go_to_the_registered_address_until_a_manager_gives_a_clerk_anot
     assert street() == "北街9号"
 
 
-def test_only_who_is_put_out_leaves_with_a_cause(driver, owner, company):
+def test_the_event_says_why_somebody_has_left(driver, owner, company):
     promoted = owner.add("manager", person=owner.add())
     promoted.do(members.end, promoted.id)
     owner.do(members.end, owner.add().id)
@@ -202,7 +233,7 @@ def test_only_who_is_put_out_leaves_with_a_cause(driver, owner, company):
     query = text("SELECT CAST(body AS json) -> 'data' FROM outbox WHERE subject = :company ORDER BY sequence")
     with driver.database.transaction() as session:
         changes = session.execute(query, {"company": company}).scalars().all()
-    assert [change["cause"] for change in changes if change["change"] == "left"] == ["-", "-", "removed", "replaced"]
+    assert [change["cause"] for change in changes if change["change"] == "left"] == ["rejoins", "-", "removed", "replaced"]
 
 
 def test_invitations_have_limits(driver, owner):

@@ -44,3 +44,16 @@ def test_half_a_restriction_never_grants_all_services(rights: dict[str, str]) ->
     assert page.status_code == 422
     assert 'id="items-fault"' in page.text
     assert "13800138000" in page.text
+
+
+def test_a_members_rights_are_changed_from_the_list() -> None:
+    items = EMPTY | {"items": [{"code": "food", "name": {"zh-Hans": "食品"}}]}
+    responses = {"identity.get_company": COMPANY, "cases.list_items": items, "identity.change_member_rights": "m-2"}
+    rpc, client = signed_in(responses)
+    link = f"{PAGE}/invite?member=m-2"
+    assert f'href="{link}"' in client.get(PAGE).text
+    assert f'action="{link}"' in client.get(link).text
+    assert f'action="{link}"' in client.post(link, data={"role": "restricted"}).text
+    saved = client.post(link, data={"role": "restricted", "items": "food"}, follow_redirects=True)
+    assert rpc.of("identity.change_member_rights") == [("m-2", "handler", ["food"])]
+    assert "李梅的权限已保存" in saved.text
