@@ -37,18 +37,15 @@ class MonthRatings(TypedDict):
     the code of the city or district itself has only its own services."""
 
 
-class BadPlace(TypedDict):
-    name: dict[str, str]
-    bad: int
-
-
 class BadPlaceRatings(TypedDict):
-    """A past month's bad ratings of a department's clinics and care homes. No other figure of the report has them."""
+    """A department's clinics and care homes that have collected bad ratings by a past month. No other figure of the
+    report has these ratings."""
 
     department: str
     bad: int
-    places: list[BadPlace]
-    """The worst first, and only those whose count is large enough to show."""
+    """A lower bound, which follows from the number of places."""
+    places: list[dict[str, str]]
+    """Their names. The order says nothing about their ratings."""
 
 
 class RatingReport(TypedDict):

@@ -21,6 +21,7 @@ MAX_CONCERNS: Final = 5
 
 _BROKEN_PROMISES: Final = ("overdue", "late", "bad", "bad-places")
 _COUNTER: Final = "counter"
+_MAX_PLACES: Final = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,18 +96,18 @@ def _describe_department(row: Row, report: Report) -> Iterator[Concern]:
 
 def _describe_places(rated: BadPlaceRatings, report: Report) -> Concern:
     translate = report.translate
-    named = [
-        translate("concern.bad-place", name=translate.pick(venue["name"]), count=f"{venue['bad']:,}")
-        for venue in rated["places"]
-    ]
+    places = rated["places"]
+    names = translate("list.separator").join(translate.pick(name) for name in places[:_MAX_PLACES])
+    key = "concern.bad-place-some" if len(places) > _MAX_PLACES else "concern.bad-place"
+    named = translate(key, names=names, total=len(places), each=rated["bad"] // len(places))
     return Concern(
         kind="bad-places",
         count=rated["bad"],
-        number=f"{rated['bad']:,}",
+        number=f"≥{rated['bad']:,}",
         unit=translate("concern.bad-unit"),
         before="",
         title=translate("concern.bad-places"),
-        reasons=[*named, translate("concern.bad-places-why")],
+        reasons=[named, translate("concern.bad-places-why")],
         responsible=report.name_department(rated["department"]),
     )
 

@@ -90,7 +90,7 @@ def close_batches(tx: Transaction, over: date) -> None:
     rows = [
         batch._asdict() | {"place": venue}
         for (venue, until), months in waiting.items()
-        for batch in cut_batches(months, until, _find_batch_size(tx))
+        for batch in cut_batches(months, until, find_batch_size(tx))
     ]
     if rows:
         tx.session.execute(_ADD, rows)
@@ -114,7 +114,7 @@ def list_published_places(tx: Transaction, district: str | None, kind: str | Non
         districts={code: tx.places.names.get(code, {}) for code in districts},
         district=district if district in districts else None,
         kind=str(kind),
-        batch_size=_find_batch_size(tx),
+        batch_size=find_batch_size(tx),
         items=[PublishedPlace(name=row.name, batch=_batch_view(row, hiding)) for row in rows[:MAX_LISTED]],
         has_more=len(rows) > MAX_LISTED,
     )
@@ -131,7 +131,7 @@ def find_suppression(tx: Transaction) -> Suppression:
     return Suppression(max(_MIN_ROUNDING, tx.settings.figures_smallest_count))
 
 
-def _find_batch_size(tx: Transaction) -> int:
+def find_batch_size(tx: Transaction) -> int:
     # a smaller batch could be too small for `Suppression.share`
     return max(MIN_RATINGS, 3 * tx.settings.figures_smallest_count)
 

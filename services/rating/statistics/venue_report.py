@@ -1,71 +1,85 @@
-"""The bad ratings of clinics and care homes for the leaders' report, because the general statistics do not have them.
+"""The badly rated clinics and care homes for the leaders' report, because the general statistics do not have them.
 
-A department's choice not to publish a place hides nothing here. The counts are rounded, because a report is passed on.
+A department's choice not to publish a place hides nothing here. The report names places, and gives no count of any. A
+leader could subtract a month's count from the place's public batch, and learn of a few bad ratings in its other months.
 """
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from datetime import date
-from typing import Final, NamedTuple
+from typing import Final
 
 from sqlalchemy import text
 
-from chassis.domain.responses.rating_report import BadPlace, BadPlaceRatings
-from chassis.domain.small_count_suppression import Suppression
+from chassis.domain.responses.rating_report import BadPlaceRatings
 from onehall.contracts.regions import code_prefix
 from services.rating.rating_record import GOOD
-from services.rating.statistics.venue_batches import find_suppression
+from services.rating.statistics.venue_batches import find_batch_size, find_suppression
 from services.rating.transaction import Transaction
 
-_MAX_NAMED: Final = 3
-
-_BAD = text(
+_BAD_IN_BATCH: Final = text(
     """
-    SELECT places.name, places.department, places.region, count(*) AS bad
-    FROM places JOIN anonymous_ratings ON place = places.id
-    WHERE is_for_batch AND month = :month AND score <> ALL (:good) AND starts_with(places.region, :area)
-    GROUP BY places.id ORDER BY places.id
+    SELECT places.id, places.name, places.department, places.region, month, count(*) AS bad
+    FROM places
+    CROSS JOIN LATERAL (
+        SELECT max(last_month) AS until FROM place_batches WHERE venue = places.id AND last_month < :month
+    ) AS batched
+    JOIN anonymous_ratings ON place = places.id AND month > coalesce(batched.until, '-infinity') AND month <= :month
+    WHERE is_for_batch AND score <> ALL (:good) AND starts_with(places.region, :area)
+    GROUP BY places.id, month ORDER BY places.id, month
     """
 )
 
 
-class BadCount(NamedTuple):
+@dataclass(slots=True)
+class _Venue:
     name: dict[str, str]
     department: str
-    region: str
-    bad: int
+    bad_by_month: dict[date, int] = field(default_factory=dict)
 
 
 def list_bad_places(tx: Transaction, month: date, region: str) -> list[BadPlaceRatings]:
-    # a count that still grows would show in which night a home has got a bad rating
+    # a list that still grows would show in which night a home has got a bad rating
     if month >= tx.today.replace(day=1):
         return []
-    hiding = find_suppression(tx)
-    by_department: dict[str, list[BadCount]] = defaultdict(list)
-    for row in tx.session.execute(_BAD, {"month": month, "good": sorted(GOOD), "area": code_prefix(region)}):
-        by_department[tx.places.successors.current(row.department, row.region)].append(BadCount(*row))
+    smallest = find_suppression(tx).smallest
+    names: dict[str, list[dict[str, str]]] = defaultdict(list)
+    for venue in _load_venues(tx, month, region):
+        if is_named(venue.bad_by_month, month, smallest, find_batch_size(tx)):
+            names[venue.department].append(venue.name)
     found = []
-    for department, venues in sorted(by_department.items()):
-        total = sum_shown(venues, hiding)
-        if not total:
-            continue
-        named = [BadPlace(name=venue.name, bad=bad) for venue in venues if (bad := hiding.shown(venue.bad))]
-        named.sort(key=lambda venue: -venue["bad"])
-        found.append(BadPlaceRatings(department=department, bad=total, places=named[:_MAX_NAMED]))
+    for department, places in sorted(names.items()):
+        found.append(BadPlaceRatings(department=department, bad=smallest * len(places), places=places))
     return found
 
 
-def sum_shown(venues: Iterable[BadCount], hiding: Suppression) -> int:
-    """Add up only counts that could be shown alone: that of each venue with enough bad ratings, and that of an office's
-    other venues together. The rounded sum of all, minus a named venue or a district, would reveal the few of the rest.
+def _load_venues(tx: Transaction, month: date, region: str) -> list[_Venue]:
+    venues: dict[str, _Venue] = {}
+    for row in tx.session.execute(_BAD_IN_BATCH, {"month": month, "good": sorted(GOOD), "area": code_prefix(region)}):
+        department = tx.places.successors.current(row.department, row.region)
+        venue = venues.setdefault(row.id, _Venue(row.name, department))
+        venue.bad_by_month[row.month] = row.bad
+    return list(venues.values())
+
+
+def is_named(bad_by_month: Mapping[date, int], month: date, smallest: int, batch_size: int) -> bool:
+    """Return whether a month's report names a venue. `bad_by_month` has its bad ratings from the beginning of its batch
+    to this month.
+
+    Bad ratings add up until there are enough to name the venue. So whatever the batch shows, all of them may have come
+    in the months that name it. Otherwise a batch with five, and no such month, would show a few in each month.
     """
-    total = 0
-    others: Counter[tuple[str, str]] = Counter()
-    for venue in venues:
-        if shown := hiding.shown(venue.bad):
-            total += shown
-        else:
-            others[venue.department, venue.region] += venue.bad
-    return total + sum(hiding.shown(bad) or 0 for bad in others.values())
+    if month not in bad_by_month:
+        return False
+    # the earlier months cannot have had them all, or they would have filled the batch
+    if sum(bad_by_month.values()) >= batch_size:
+        return True
+    unreported = 0
+    for _, bad in sorted(bad_by_month.items()):
+        if unreported >= smallest:
+            unreported = 0
+        unreported += bad
+    return unreported >= smallest

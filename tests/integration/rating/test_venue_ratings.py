@@ -10,7 +10,6 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
-from chassis.domain.small_count_suppression import Suppression
 from chassis.runtime.service import ANONYMOUS
 from cli.demo import sample_venues
 from onehall.contracts.actors import Actor
@@ -27,7 +26,7 @@ from services.rating.statistics.report import get_rating_report
 from services.rating.statistics.snapshots import make_snapshot
 from services.rating.statistics.validation import before
 from services.rating.statistics.venue_batches import MonthCount, close_batches, cut_batches, list_published_places
-from services.rating.statistics.venue_report import BadCount, sum_shown
+from services.rating.statistics.venue_report import is_named
 from tests.support.checks.query_cost import require_same_cost
 from tests.support.rating.encounters import MORNING
 from tests.support.rating.nightly_jobs import COUNTED, NIGHT, pass_night
@@ -220,8 +219,7 @@ def test_only_its_leaders_see_the_bad_ratings_of_an_unpublished_home(department)
         return department.call(get_rating_report, month, department.district, actor=actor).get("bad_places")
 
     leader = Actor("lea", "web", roles=("leader",), leader_region=department.district)
-    named = [{"name": names("Cold"), "bad": 10}]
-    assert load(leader) == [{"department": department.officer.department, "bad": 15, "places": named}]
+    assert load(leader) == [{"department": department.officer.department, "bad": 5, "places": [names("Cold")]}]
     assert load(leader, "2026-02") == []
     neighbour = Actor("lea", "web", roles=("leader",), leader_region="511600")
     assert [load(actor) for actor in (ANONYMOUS, department.officer, neighbour)] == [None] * 3
@@ -235,25 +233,49 @@ def test_leaders_cannot_subtract_a_named_home_from_the_total(department):
     assert department.list_bad_places() == alone != []
 
 
-OFFICES = st.tuples(st.sampled_from(["health", "civil-affairs"]), st.sampled_from(["511602", "511603"]))
+@pytest.mark.attack("individual ratings are computed from public statistics")
+@pytest.mark.parametrize(("few", "none"), [((10, 3), (13, 0)), ((3, 3), (0, 6)), ((2, 11), (0, 13))])
+def test_a_batch_and_the_reports_look_the_same_with_a_few_bad_ratings_in_a_month_and_with_none(
+    rating_database, few, none
+):
+    def observe(january, february):
+        department = Department(rating_database)
+        venue = department.add()
+        department.release(venue, JANUARY, 15, january)
+        department.release(venue, FEBRUARY, 15, february)
+        department.call(close_batches, MARCH)
+        reports = [department.list_bad_places(month) for month in ("2026-01", "2026-02")]
+        return department.published(), [[(row["bad"], row["places"]) for row in report] for report in reports]
+
+    assert observe(*few) == observe(*none)
 
 
 @pytest.mark.attack("individual ratings are computed from public statistics")
-@given(st.lists(st.tuples(OFFICES, st.integers(1, 12)), max_size=8), OFFICES)
-def test_what_is_left_of_a_leaders_total_is_nothing_or_at_least_five_ratings(homes, subtracted):
-    """A leader can subtract the named homes, another district, or a department as it was before a merger."""
-    hiding = Suppression(5)
-    counts = [BadCount({}, *office, bad) for office, bad in homes]
-    total = sum_shown(counts, hiding)
-    for is_known in (
-        lambda home: home.bad >= 5,
-        lambda home: home.region == subtracted[1],
-        lambda home: home.department == subtracted[0],
-        lambda home: home.bad >= 5 or home.region == subtracted[1],
-    ):
-        known = sum_shown(filter(is_known, counts), hiding)
-        rest = sum(home.bad for home in counts if not is_known(home))
-        assert total == known or rest >= 5
+@given(st.lists(st.integers(0, 12), min_size=1, max_size=6).filter(lambda counts: sum(counts[:-1]) < 30))
+@example([12, 12, 5, 4])
+def test_all_bad_ratings_of_a_batch_may_have_come_in_the_months_that_name_the_place(counts):
+    months = [before(JANUARY, -at) for at in range(len(counts))]
+
+    def list_named(bad_counts):
+        bad = {month: number for month, number in zip(months, bad_counts, strict=True) if number}
+        return [is_named({m: n for m, n in bad.items() if m <= month}, month, 5, 30) for month in months]
+
+    named = list_named(counts)
+    assert any(named) == (sum(counts) >= 5)
+    if any(named) and sum(counts) >= 5 * sum(named):
+        moved = [5 * is_in_report for is_in_report in named]
+        last = max(at for at, is_in_report in enumerate(named) if is_in_report)
+        moved[last] += sum(counts) - sum(moved)
+        assert list_named(moved) == named
+        assert sum(moved[:-1]) < 30
+
+
+def test_a_small_home_is_named_once_its_bad_ratings_add_up(department):
+    venue = department.add("Small")
+    for month, bad in ((JANUARY, 3), (FEBRUARY, 2), (MARCH, 1)):
+        department.release(venue, month, 1, bad)
+    reports = [department.list_bad_places(f"2026-0{month}", at=datetime(2026, 4, 9, tzinfo=UTC)) for month in (1, 2, 3)]
+    assert [len(report) for report in reports] == [0, 1, 0]
 
 
 @pytest.mark.attack("individual ratings are computed from public statistics")

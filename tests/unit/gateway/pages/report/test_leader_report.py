@@ -78,10 +78,10 @@ def test_ratings_are_those_of_the_month_and_region_that_cases_has_chosen():
 
 
 def test_bad_care_homes_are_a_problem_and_the_totals_say_that_they_lack_them():
-    homes = {"department": "health", "bad": 10, "places": [{"name": named("东篱养老院", "East"), "bad": 5}]}
+    homes = {"department": "health", "bad": 10, "places": [named("东篱养老院", "East"), named("西山诊所", "West")]}
     page = open_page(rated=RATED | {"bad_places": [homes]})
-    assert "卫健委 10 条差评" in list_concerns(page)
-    assert "东篱养老院约 5 条" in page
+    assert "卫健委 ≥10 条差评" in list_concerns(page)
+    assert "东篱养老院、西山诊所：本月或连同此前各月，每家累计至少 5 条" in page
     assert "评价不含诊所和养老机构" in page
 
 
