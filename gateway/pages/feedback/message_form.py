@@ -6,6 +6,7 @@ import uuid
 from collections.abc import Iterable, Mapping, Sequence
 from types import MappingProxyType
 from typing import Any, Final
+from urllib.parse import urlencode
 
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
@@ -102,6 +103,8 @@ async def _show(
         status,
         headers=WITH_POSITION,
         shows_more=any(typed[name] or name in errors for name in more),
+        # without the case, which is the company's
+        own_form="/messages/new?" + urlencode({"kind": typed["kind"], "item": typed["item"]}),
         typed=typed,
         faults=errors,
         kinds=KINDS,
