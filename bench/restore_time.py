@@ -69,6 +69,7 @@ def measure(state: Path, port: int) -> Iterator[tuple[int, Restored]]:
     """Restore a growing platform repeatedly, each time to an empty folder, as on a new machine. Yield the number of its
     cases, and how long it took."""
     copy = state / "bench-backup"
+    keys = state / "bench-keys"
     shutil.rmtree(copy, ignore_errors=True)
     with fresh(state / "bench", port) as platform:
         platform.up()
@@ -76,11 +77,12 @@ def measure(state: Path, port: int) -> Iterator[tuple[int, Restored]]:
         for cases in SIZES:
             _grow(platform, existing + 1, cases)
             existing = cases
-            back_up(platform, copy)
+            back_up(platform, copy, keys)
             platform.down()
             shutil.rmtree(platform.state.folder)
-            yield cases, _restore(platform, copy, cases // CASES_OF_A_DOCUMENT)
+            yield cases, _restore(platform, copy, keys, cases // CASES_OF_A_DOCUMENT)
             shutil.rmtree(copy)
+            shutil.rmtree(keys)
 
 
 def _grow(platform: Platform, first: int, end: int) -> None:
@@ -102,11 +104,11 @@ def add_events_and_documents(url: str, files: Path, documents: int) -> None:
             (folder / part).write_bytes(DOCUMENT)
 
 
-def _restore(platform: Platform, copy: Path, documents: int) -> Restored:
+def _restore(platform: Platform, copy: Path, keys: Path, documents: int) -> Restored:
     gigabytes = sum(file.stat().st_size for file in (copy / "databases").rglob("*") if file.is_file()) / 1e9
     with require_no_contention(platform.state):
         begun = time.monotonic()
-        restore_backup(platform, copy)
+        restore_backup(platform, copy, keys)
         restored = time.monotonic()
         platform.up()
         started = time.monotonic()

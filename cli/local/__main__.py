@@ -12,6 +12,7 @@ import subprocess
 import sys
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
+from functools import partial
 from pathlib import Path
 from types import FrameType
 from typing import Any, NoReturn
@@ -314,7 +315,8 @@ def demo(platform: Platform) -> None:
 
 
 _BACKUP_FOLDER = click.argument("directory", type=click.Path(path_type=Path, file_okay=False))
-_KEYS_FOLDER = click.option(
+_KEYS_FOLDER = partial(
+    click.option,
     "--keys",
     type=click.Path(path_type=Path, file_okay=False),
     help="The folder for keys and passwords, apart from the backups. Use the same one for all backups.",
@@ -323,9 +325,9 @@ _KEYS_FOLDER = click.option(
 
 @_of_platform
 @_BACKUP_FOLDER
-@_KEYS_FOLDER
+@_KEYS_FOLDER(required=True)
 @click.option("--allow-missing-files", is_flag=True, help="Succeed although the platform has lost many of its files.")
-def backup(platform: Platform, directory: Path, keys: Path | None, allow_missing_files: bool) -> None:
+def backup(platform: Platform, directory: Path, keys: Path, allow_missing_files: bool) -> None:
     """Copy the running platform into a new folder.
 
     The copy shows the platform at one moment. It is checked when it is complete.
@@ -336,13 +338,8 @@ def backup(platform: Platform, directory: Path, keys: Path | None, allow_missing
     if made.lost_files:
         missing = translate("But these files were already missing here. Look for them in an older backup: {files}")
         print_line(missing.format(files=" ".join(made.lost_files)))
-    if keys:
-        advice = translate("Its keys are in {file}. Keep that file as long as the backup, in another place.")
-        print_line(advice.format(file=made.secrets))
-    else:
-        print_line("This backup holds its keys. With --keys FOLDER they are written elsewhere.")
-        advice = translate("Keep {folder} in another place: whoever has both can read all data.")
-        print_line(advice.format(folder=made.secrets.parent))
+    advice = translate("Its keys are in {file}. Keep that file as long as the backup, in another place.")
+    print_line(advice.format(file=made.secrets))
     if made.keys_elsewhere:
         advice = translate("It also needs these keys, which were not copied: {keys}")
         print_line(advice.format(keys=describe(made.keys_elsewhere)))
@@ -350,7 +347,7 @@ def backup(platform: Platform, directory: Path, keys: Path | None, allow_missing
 
 @_of_platform
 @click.argument("directory", type=click.Path(path_type=Path, file_okay=False), required=False)
-@_KEYS_FOLDER
+@_KEYS_FOLDER()
 @click.option("--drill", is_flag=True, help="Only try the backup, in scratch space. The platform may keep running.")
 @click.option("--allow-damaged", is_flag=True, help="Restore the files that are whole, and list the affected cases.")
 @SKIP_OPTION

@@ -46,12 +46,10 @@ class Backup:
     """The keys that it needs besides those in `secrets`, because they were set in the shell."""
 
 
-def back_up(
-    platform: Platform, folder: Path, keys: Path | None = None, *, allows_missing_files: bool = False
-) -> Backup:
+def back_up(platform: Platform, folder: Path, keys: Path, *, allows_missing_files: bool = False) -> Backup:
     """Copy the running platform into a new folder, and check that the copy is complete. The secrets go into the folder
-    `keys`, or else into the backup. If too many files are missing, the folder is kept for its databases."""
-    if keys and keys.resolve().is_relative_to(folder.resolve()):
+    `keys`. If too many files are missing, the folder is kept for its databases."""
+    if keys.resolve().is_relative_to(folder.resolve()):
         raise Failure("{folder} is inside the backup: choose another place for the keys", folder=keys)
     require_own_databases(platform)
     if not platform.is_running():
@@ -68,7 +66,7 @@ def back_up(
             files = _copy_files(platform, folder / FILES)
             needed = key_backup.list_needed(platform)
         _list_files(folder)
-        secrets = key_backup.save(platform, folder, keys)
+        secrets = key_backup.save(platform, keys)
         digest = key_backup.digest_of(secrets.read_text())
         manifest = {"format": FORMAT, "moment": moment, "commit": commit(), "secrets": digest, "keys": sorted(needed)}
         manifest |= {"has_list": True, "is_store_elsewhere": is_store_elsewhere(platform)}

@@ -16,6 +16,8 @@ from cli.local.environment import key_variables
 from cli.local.platform import Platform
 
 SECRETS = "secrets"
+"""The folder in which older backups contain their keys."""
+
 _STATEMENTS = Path(__file__).with_name("needed_keys.sql")
 
 
@@ -33,10 +35,10 @@ def list_needed(platform: Platform) -> set[KeyRef]:
     return needed
 
 
-def save(platform: Platform, backup: Path, keys: Path | None) -> Path:
-    """Copy the secrets into the folder `keys`, or else into the backup, and return their file."""
+def save(platform: Platform, keys: Path) -> Path:
+    """Copy the secrets into the folder `keys`, and return their file."""
     secrets = platform.state.secrets.read_text()
-    file = _file_in(keys, digest_of(secrets)) if keys else backup / SECRETS / platform.state.secrets.name
+    file = _file_in(keys, digest_of(secrets))
     file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     # older backups depend on this file, and a crash could leave a rewritten one empty
     if not file.exists() or file.read_text() != secrets:

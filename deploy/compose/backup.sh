@@ -1,9 +1,9 @@
 #!/bin/sh
 # Copies a platform that runs by `docker compose` into a new folder, as it is at one moment, and reads the copy back:
 #   sh deploy/compose/backup.sh FOLDER --keys KEYS [--allow-missing-files]
-# KEYS is the folder for .env, the same for all backups. Without it, the backup holds its keys.
+# KEYS is the folder for .env, the same for all backups.
 set -eu
-folder=${1:?name a new folder: sh deploy/compose/backup.sh FOLDER}
+folder=${1:?name a new folder: sh deploy/compose/backup.sh FOLDER --keys KEYS}
 case $folder in /*) ;; *) folder=$PWD/$folder ;; esac
 shift
 keys='' allows_missing_files=''
@@ -15,7 +15,11 @@ while [ $# -gt 0 ]; do
 	esac
 	shift
 done
-case $keys in /* | '') ;; *) keys=$PWD/$keys ;; esac
+if [ -z "$keys" ]; then
+	echo "error: add --keys KEYS, a folder for .env apart from the backups. Use the same one for all backups" >&2
+	exit 2
+fi
+case $keys in /*) ;; *) keys=$PWD/$keys ;; esac
 cd "$(dirname "$0")/../.."
 export LC_ALL=C
 
@@ -27,12 +31,10 @@ fail() {
 
 mkdir -p "$(dirname "$folder")"
 mkdir -m 700 "$folder" || exit 1
-if [ -n "$keys" ]; then
-	(umask 077 && mkdir -p "$keys") || fail "the folder for the keys cannot be made"
-	case $(cd "$keys" && pwd -P)/ in
-	"$(cd "$folder" && pwd -P)"/*) fail "$keys is inside the backup: choose another place for the keys" ;;
-	esac
-fi
+(umask 077 && mkdir -p "$keys") || fail "the folder for the keys cannot be made"
+case $(cd "$keys" && pwd -P)/ in
+"$(cd "$folder" && pwd -P)"/*) fail "$keys is inside the backup: choose another place for the keys" ;;
+esac
 
 # This session holds the lock that pauses `onehall key reseal` (cli/common/backup_lock.py), until the script ends
 pipes=$(mktemp -d)
@@ -117,10 +119,7 @@ used=$(cat <&4 && echo "$of_rating")
 wait "$session" || fail "$interrupted"
 held=$(sh deploy/compose/key-ids.sh) || fail "the ids of the keys cannot be read"
 { echo "$used" && echo "$held" | sed '/^files/d; /^rating/d'; } | sed '/^$/d' | sort -u >"$folder/key-ids"
-if [ -z "$keys" ]; then
-	mkdir -m 700 "$folder/secrets"
-	[ ! -e .env ] || cp -p .env "$folder/secrets/env"
-elif [ -e .env ]; then
+if [ -e .env ]; then
 	# each version has a name of its own, so the folder keeps the retired keys
 	name=env-$(docker compose exec -T postgres sha256sum <.env | cut -c 1-12)
 	[ -e "$keys/$name" ] || (umask 077 && cat .env >"$keys/.$name" && mv "$keys/.$name" "$keys/$name") || true
@@ -143,11 +142,8 @@ echo "$folder has all that was saved until $moment, and can be read back."
 [ -z "$lost" ] || echo "But these files were already missing here. Look for them in an older backup:" $lost
 if [ ! -e .env ]; then
 	echo "There is no .env, so no keys were copied. Keep those that $folder/key-ids names as long as the backup."
-elif [ -n "$keys" ]; then
-	echo "Its keys are in $keys/$name. Keep that file as long as the backup, in another place."
 else
-	echo "This backup holds its keys. With --keys FOLDER they are written elsewhere."
-	echo "Keep $folder/secrets apart from the rest: together they open everything."
+	echo "Its keys are in $keys/$name. Keep that file as long as the backup, in another place."
 fi
 for key in $used; do
 	echo "$held" | grep -qxF "$key" || echo "It also needs this key, which was not copied: $key"

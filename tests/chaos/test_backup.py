@@ -48,14 +48,14 @@ def test_a_backup_under_load_loses_and_duplicates_nothing_and_reuses_no_case_num
         with under_load(people) as load, uploading(people) as photos:
             load.wait_for_more(10)
             before, photos_before = set(load.cases), set(photos)
-            output = onehall(platform, "backup", str(tmp_path / "copy"))
+            output = onehall(platform, "backup", str(tmp_path / "copy"), "--keys", str(tmp_path / "keys"))
             load.wait_for_more(10)
         assert "can be read back" in output
         assert "missing" not in output
         issued = set(load.cases)
         platform.down()
 
-        output = onehall(platform, "restore", str(tmp_path / "copy"))
+        output = onehall(platform, "restore", str(tmp_path / "copy"), "--keys", str(tmp_path / "keys"))
         assert "is lost" in output
         platform.up()
         ledger = Ledger(platform, {})
@@ -93,13 +93,13 @@ def test_a_platform_with_a_bucket_is_restored_as_the_manual_says(
             photo = f"/api/v1/documents/{min(photos)}"
         content = people.sign_in("citizen").get(photo).raise_for_status().content
 
-        assert "missing" not in onehall(platform, "backup", str(tmp_path / "copy"))
+        assert "missing" not in onehall(platform, "backup", str(tmp_path / "copy"), "--keys", str(tmp_path / "keys"))
         platform.down()
         objects = bucket.cat(bucket.find(BUCKET))
         for name in objects:
             bucket.rm_file(name)
 
-        onehall(platform, "restore", str(tmp_path / "copy"))
+        onehall(platform, "restore", str(tmp_path / "copy"), "--keys", str(tmp_path / "keys"))
         platform.up()
         people.renew()
         assert people.sign_in("citizen").get(photo).status_code == 503, "an empty bucket is an outage"

@@ -142,6 +142,10 @@ def test_events_have_no_breaking_change(release):
         assert list(schemas.output_changes(name, message["payload"], payload)) == []
 
 
+NEWLY_REQUIRED = {"onehall backup": {"--keys"}}
+"""Options without which a command was unsafe. The changelog names each as an upgrade step."""
+
+
 @pytest.mark.parametrize("release", list_released("offered"))
 def test_commands_accept_their_released_options(release):
     now = {}
@@ -152,6 +156,7 @@ def test_commands_accept_their_released_options(release):
             assert parameter in now[name], f"{name} {parameter}"
             assert set(facts) - {"is required"} <= set(now[name][parameter]), f"{name} {parameter}"
         demanded = {parameter for parameter, facts in now[name].items() if "is required" in facts}
+        demanded -= NEWLY_REQUIRED.get(name, set())
         assert demanded <= {parameter for parameter, facts in parameters.items() if "is required" in facts}, name
 
 

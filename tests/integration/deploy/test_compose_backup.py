@@ -73,6 +73,10 @@ def script(name: str, folder: Path, environment: dict[str, str], *options: str) 
     return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=120, check=False)
 
 
+def back_up(folder: Path, environment: dict[str, str]) -> subprocess.CompletedProcess[str]:
+    return script("backup.sh", folder, environment, "--keys", str(folder.with_name("keys")))
+
+
 def serial(port: int, password: str) -> int:
     with closing(database.connect(port, password, "cases")) as connection, connection.cursor() as cursor:
         cursor.execute("SELECT last_value FROM case_serial")
@@ -109,7 +113,7 @@ def own_file() -> Path:
 
 def test_a_backup_is_restored_and_no_case_number_is_reused(servers, composed, papers, own_file, tmp_path) -> None:
     (tmp_path / "broker" / "queue").touch()
-    copied = script("backup.sh", tmp_path / "copies" / "one", composed)
+    copied = back_up(tmp_path / "copies" / "one", composed)
     assert copied.returncode == 0, copied.stderr
     assert not [each for each in papers if each.name in copied.stdout]
     shutil.rmtree(papers[0])
@@ -148,7 +152,7 @@ def test_files_may_be_removed_and_replaced_during_a_backup(composed, papers, tmp
         """
     )
     slow.chmod(0o755)
-    copied = script("backup.sh", tmp_path / "copies", composed)
+    copied = back_up(tmp_path / "copies", composed)
     assert copied.returncode == 0, copied.stderr
     listed = subprocess.run(
         ["tar", "tzif", tmp_path / "copies" / "files.tar.gz"], capture_output=True, text=True, check=True
@@ -161,7 +165,7 @@ def test_files_may_be_removed_and_replaced_during_a_backup(composed, papers, tmp
 @pytest.mark.usefixtures("stub_database_copy")
 def test_restoring_a_truncated_backup_changes_nothing(composed, tmp_path) -> None:
     folder, data = tmp_path / "half", Path(composed["PGDATA"])
-    assert script("backup.sh", folder, composed).returncode == 0
+    assert back_up(folder, composed).returncode == 0
     (data / "PG_VERSION").write_text("what is there now")
     whole = (folder / "databases.tar.gz").read_bytes()
     (folder / "databases.tar.gz").write_bytes(whole[: len(whole) // 2])
@@ -175,8 +179,25 @@ def test_a_missing_query_is_not_taken_for_an_empty_list_of_files(composed, insta
     assert script("named-files.sh", tmp_path, composed).returncode != 0
 
 
+def test_a_backup_needs_a_folder_for_its_keys(composed, tmp_path) -> None:
+    refused = script("backup.sh", tmp_path / "copy", composed)
+    assert (refused.returncode, "add --keys KEYS" in refused.stderr) == (2, True)
+    assert not (tmp_path / "copy").exists()
+
+
+def test_an_older_backup_that_contains_its_keys_is_restored(composed, tmp_path) -> None:
+    folder = tmp_path / "older"
+    assert back_up(folder, composed).returncode == 0
+    (folder / "secrets").mkdir()
+    (folder / "secrets" / "env").write_text("ONEHALL_CASES_KEY=\n")
+    (folder / "checksums").write_text(script("checksums.sh", folder, composed).stdout)
+    restored = script("restore.sh", folder, composed)
+    assert restored.returncode == 0, restored.stderr
+    assert (tmp_path / "is-restored").exists()
+
+
 def test_a_failed_backup_leaves_nothing_that_could_be_restored(composed, tmp_path) -> None:
-    failed = script("backup.sh", tmp_path / "copy-1", composed | {"PGPASSWORD": "another"})
+    failed = back_up(tmp_path / "copy-1", composed | {"PGPASSWORD": "another"})
     assert failed.returncode == 1
     assert "were not copied" in failed.stderr
     assert not (tmp_path / "copy-1").exists()
@@ -224,14 +245,12 @@ def test_a_backup_names_its_keys_and_a_restore_checks_them_first(servers, compos
     refused = script("restore.sh", folder, given | {"ONEHALL_FILES_KEY": "I" * 43})
     assert f"needs: files|{key_id(of_files)}. Nothing was changed. Take them from {saved.name}" in refused.stderr
     assert not (tmp_path / "asked").exists(), "nothing was stopped"
-    assert "holds its keys" in script("backup.sh", tmp_path / "as-released", given).stdout
-    assert (tmp_path / "as-released/secrets/env").read_text() == saved.read_text()
 
 
 @pytest.mark.usefixtures("stub_database_copy")
 def test_a_backup_that_cannot_copy_your_own_files_leaves_no_folder(composed, tmp_path) -> None:
     (SCRIPTS / "own").rmdir()
-    failed = script("backup.sh", tmp_path / "backup", composed)
+    failed = back_up(tmp_path / "backup", composed)
     assert failed.returncode == 1
     assert not (tmp_path / "backup").exists()
     assert "deploy/compose/own was not copied" in failed.stderr
@@ -241,7 +260,7 @@ def test_a_backup_that_cannot_copy_your_own_files_leaves_no_folder(composed, tmp
 def test_a_restore_needs_the_containers_removed_but_not_their_networks(
     composed, tmp_path, containers_left, goes_on
 ) -> None:
-    assert script("backup.sh", tmp_path / "copy-one", composed).returncode == 0
+    assert back_up(tmp_path / "copy-one", composed).returncode == 0
     restored = script("restore.sh", tmp_path / "copy-one", composed | {"CONTAINERS_LEFT": containers_left})
     assert (restored.returncode == 0) == goes_on, restored.stderr
     assert (tmp_path / "is-restored").exists() == goes_on

@@ -296,7 +296,7 @@ def test_files_in_a_bucket_are_not_reported_as_lost(tmp_path: Path, monkeypatch:
     site.state.settings.write_text('{"ONEHALL_FILES_URL": "s3://bucket"}')
     monkeypatch.setattr(site.platform, "is_running", lambda: True)
     with site.serving():
-        assert back_up(site.platform, site.backup).lost_files == []
+        assert back_up(site.platform, site.backup, site.keys).lost_files == []
 
 
 @pytest.mark.long

@@ -9,9 +9,11 @@ from pathlib import Path
 from unittest.mock import MagicMock
 
 import pytest
+from click.testing import CliRunner
 
 from chassis.crypto.key_ids import key_id
 from cli.local import backup_reader, database, key_backup, restore
+from cli.local.__main__ import main
 from cli.local.backup import back_up
 from cli.local.console import Failure
 from cli.local.platform import Platform
@@ -31,12 +33,12 @@ def test_several_servers_are_refused(tmp_path: Path) -> None:
     external = {"ONEHALL_CASES_DATABASE_URL": "postgresql://cases:secret@db.example/cases"}
     for act in (back_up, restore_backup):
         with pytest.raises(Failure, match="cannot copy at one moment"):
-            act(Platform(tmp_path / "state", PORT, settings=external), tmp_path / "copy")
+            act(Platform(tmp_path / "state", PORT, settings=external), tmp_path / "copy", tmp_path / "keys")
 
 
 def test_backup_requires_a_running_platform(platform: Platform, tmp_path: Path) -> None:
     with pytest.raises(Failure, match="onehall up"):
-        back_up(platform, tmp_path / "copy")
+        back_up(platform, tmp_path / "copy", tmp_path / "keys")
     assert not (tmp_path / "copy").exists()
 
 
@@ -119,9 +121,9 @@ def test_an_older_backup_without_secrets_is_restored_after_the_platform_has_gain
 @pytest.mark.usefixtures("no_servers")
 def test_a_restore_changes_nothing_until_it_has_every_key(platform, copy, tmp_path, monkeypatch) -> None:
     name_own_secrets(platform, copy, keys=[["cases", key_id("A" * 43)], ["files", key_id("E" * 43)]])
-    saved = key_backup.save(platform, copy, tmp_path / "keys")
+    saved = key_backup.save(platform, tmp_path / "keys")
     platform.state.secrets.write_text("{}")
-    assert key_backup.save(platform, copy, saved.parent) != saved
+    assert key_backup.save(platform, saved.parent) != saved
     for keys, named in ((None, saved.name), (saved.parent, f"needs ONEHALL_FILES_KEY {key_id('E' * 43)}")):
         with pytest.raises(Failure, match=named):
             restore_backup(platform, copy, keys)
@@ -129,6 +131,12 @@ def test_a_restore_changes_nothing_until_it_has_every_key(platform, copy, tmp_pa
     monkeypatch.setenv("ONEHALL_OTHER_FILES_KEY", "E" * 43)
     restore_backup(platform, copy, saved.parent)
     assert platform.secret["cases-key"] == "A" * 43
+
+
+def test_a_backup_needs_a_folder_for_its_keys(tmp_path: Path) -> None:
+    result = CliRunner().invoke(main, ["backup", str(tmp_path / "copy"), "--state", str(tmp_path / "state")])
+    assert (result.exit_code, "Missing option '--keys'" in result.output) == (2, True)
+    assert not (tmp_path / "copy").exists()
 
 
 def test_keys_inside_the_backup_are_refused(platform: Platform, tmp_path: Path) -> None:
