@@ -8,7 +8,10 @@ from chassis.db.database import Session
 from chassis.diagnostics.findings import Finding, State
 from services.identity.authentication.upstreams import store
 from services.identity.authentication.upstreams.domain import WECHAT, read_wechat_app_id
+from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.people.staff import role_mapping_store
+
+_ADDRESSES_CHECKED = "are_addresses_checked"
 
 
 def find(session: Session) -> list[Finding]:
@@ -22,6 +25,17 @@ def find(session: Session) -> list[Finding]:
             found.append(Finding(State.WRONG, "staff-check-fails", name | {"count": staff.failing}, next=step))
         if staff.paused:
             found.append(Finding(State.NOTE, "staff-paused", name | {"count": staff.paused}, next=step))
+    return found + _find_unanswered_address_checks(session)
+
+
+def _find_unanswered_address_checks(session: Session) -> list[Finding]:
+    """Return a finding for each login that was saved while its addresses were trusted by default. Nobody has said
+    whether the provider checks them, so they are ignored until somebody does."""
+    found = []
+    for row in store.list_all(session):
+        if _ADDRESSES_CHECKED in KINDS[row.kind].options.model_fields and _ADDRESSES_CHECKED not in row.added_options:
+            step = f"onehall upstream add {row.name} --set {_ADDRESSES_CHECKED}=false"
+            found.append(Finding(State.NOTE, "login-addresses-ignored", {"upstream": row.name}, next=step))
     return found
 
 

@@ -283,8 +283,12 @@ class Options(BaseModel):
 _ADDED: dict[str, Any] = {"added": True}
 _MAX_DETAIL = 300
 
-CHECKED_ADDRESSES = "whether it has checked with a code the phone numbers and email addresses that it calls verified"
-"""The description of the setting `are_addresses_checked`, which every kind has that sends such addresses."""
+CHECKED_ADDRESSES = (
+    "whether it has checked with a code the phone numbers and email addresses that it calls verified. Only then do new "
+    "accounts get them"
+)
+"""The description of the setting `are_addresses_checked`, which every kind has that sends such addresses. It is off by
+default, because the real owner of a mistyped address could recover the account."""
 
 
 def added(default: Any, description: str) -> Any:

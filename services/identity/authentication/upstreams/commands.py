@@ -80,7 +80,8 @@ def add_upstream(
     proposal = propose(tx, kind, name, label, given, unset)
     options = proposal.options
     encrypted = encrypt_options(tx.keys.cipher(PURPOSE), name, options)
-    plain = options.model_dump(include=options.added_fields(), exclude_defaults=True)
+    # defaults are stored, too, so that a changed default does not change a login
+    plain = options.model_dump(include=options.added_fields())
     store.save(
         tx.session, UpstreamRow(name, kind.name, proposal.label, options.source, encrypted, False, tx.now, plain)
     )

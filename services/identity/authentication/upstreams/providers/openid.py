@@ -90,7 +90,7 @@ class OpenIdOptions(Options):
     acr_values: str = added(
         "", "the levels to ask for, the preferred one first; many providers send no `acr` otherwise"
     )
-    are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
+    are_addresses_checked: bool = added(False, CHECKED_ADDRESSES)
 
     @property
     def source(self) -> str:

@@ -63,7 +63,7 @@ class ZhelibanOptions(Options):
     are_numbers_checked: bool = Field(
         default=True, description="whether it sends names and ID numbers only of people whose identity it has checked"
     )
-    are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
+    are_addresses_checked: bool = added(False, CHECKED_ADDRESSES)
     portal: HttpsUrl = Field(default="https://portal.zjzwfw.gov.cn", description="the address where people sign in")
     api: HttpsUrl = Field(
         default="https://ibcdsg.zj.gov.cn:8443/restapi/prod",

@@ -51,7 +51,7 @@ _TIME_ZONE = ZoneInfo("Asia/Shanghai")
 class ServicecodeOptions(Options):
     service_code: str = Field(description="our service code there (servicecode)")
     service_password: SecretStr = Field(description="its password (servicepwd)")
-    are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
+    are_addresses_checked: bool = added(False, CHECKED_ADDRESSES)
     portal: HttpsUrl = Field(default="https://puser.zjzwfw.gov.cn", description="the address where people sign in")
     api: HttpsUrl = Field(
         default="https://appapi.zjzwfw.gov.cn/sso/servlet/simpleauth", description="the address that we ask"

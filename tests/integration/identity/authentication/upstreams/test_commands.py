@@ -95,9 +95,28 @@ def test_a_mistyped_name_gets_a_suggestion(provider, command, name):
 
 
 def test_plain_text_settings_are_saved_and_shown(provider, command):
-    command("upstream", "add", provider.name, "--set", "acr_values=2", "--set", "are_addresses_checked=false")
+    command("upstream", "add", provider.name, "--set", "acr_values=2", "--set", "are_addresses_checked=true")
     settings = shown(command, provider.name)["settings"]
-    assert (settings["acr_values"], settings["are_addresses_checked"]) == ("2", False)
+    assert (settings["acr_values"], settings["are_addresses_checked"]) == ("2", True)
+
+
+@pytest.mark.parametrize("is_checked", [True, False])
+def test_an_older_login_gives_no_addresses_until_the_operator_answers_the_doctor(driver, provider, command, is_checked):
+    def list_unanswered():
+        with driver.database.transaction() as session:
+            found = external_logins.find(session)
+        return [finding.values["upstream"] for finding in found if finding.code == "login-addresses-ignored"]
+
+    assert provider.name not in list_unanswered()
+    with driver.database.transaction() as session:
+        # default values were not stored
+        store.save(session, replace(store.get(session, provider.name), added_options={}))
+    assert shown(command, provider.name)["settings"]["are_addresses_checked"] is False
+    assert provider.name in list_unanswered()
+
+    command("upstream", "add", provider.name, "--set", f"are_addresses_checked={is_checked}")
+    assert shown(command, provider.name)["settings"]["are_addresses_checked"] is is_checked
+    assert provider.name not in list_unanswered()
 
 
 @pytest.mark.no_retry

@@ -113,7 +113,7 @@ def test_signed_userinfo_must_be_from_there_for_us_and_about_this_person(key, cl
 )
 def test_booleans_may_be_quoted(flag, counts):
     claims = {"email": "a@example.org", "email_verified": flag, "phone_number": "138", "phone_number_verified": flag}
-    person = person_with(claims)
+    person = person_with(claims, are_addresses_checked=True)
     assert (person.email, person.phone) == (("a@example.org", "138") if counts else (None, None))
 
 
@@ -122,10 +122,12 @@ def test_times_may_be_quoted():
     assert person_with(times).signed_in_at == person_with({}).signed_in_at
 
 
-def test_operator_can_distrust_verified_email_and_phone_claims():
+def test_verified_email_and_phone_claims_count_only_if_the_operator_trusts_them():
     claims = {"email": "a@example.org", "email_verified": True, "phone_number": "138", "phone_number_verified": True}
-    person = person_with(claims, are_addresses_checked="false")
+    person = person_with(claims)
     assert (person.email, person.phone) == (None, None)
+    person = person_with(claims, are_addresses_checked="true")
+    assert (person.email, person.phone) == ("a@example.org", "138")
 
 
 @pytest.mark.parametrize(

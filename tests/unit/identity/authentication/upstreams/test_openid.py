@@ -129,7 +129,9 @@ def test_a_document_counts_only_if_the_provider_has_checked_it():
 
 
 def test_claims_from_the_userinfo_endpoint_are_used():
-    provider = Provider(document_claim="id_number", checked_levels="2", scope="openid profile phone email")
+    provider = Provider(
+        document_claim="id_number", checked_levels="2", scope="openid profile phone email", are_addresses_checked=True
+    )
     provider.claims |= {"id_number": ID_NUMBER}
     userinfo = {"sub": "p-1", "acr": "2", "phone_number": "+8613812345678", "phone_number_verified": True}
     provider.answers["me"] = httpx2.Response(

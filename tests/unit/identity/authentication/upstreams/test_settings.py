@@ -19,12 +19,12 @@ def test_no_secret_is_stored_in_plain_text(kind):
     assert not [name for name in options.added_fields() if SecretStr.__name__ in str(options.model_fields[name])]
 
 
-@pytest.mark.parametrize(("is_checked", "phone"), [(True, "13812345678"), (False, None)])
+@pytest.mark.parametrize(("given", "phone"), [({"are_addresses_checked": True}, "13812345678"), ({}, None)])
 @pytest.mark.parametrize("kind", ["zheliban", "zheliban-servicecode"])
-def test_every_kind_that_sends_a_phone_number_can_be_distrusted(kind, is_checked, phone):
+def test_a_phone_number_counts_only_if_the_operator_trusts_it(kind, given, phone):
     newer = {"success": True, "data": {"accessToken": "t", "personInfo": {"userId": "1", "phone": "13812345678"}}}
     older = {"result": "0", "token": "t", "userid": "1", "mobile": "13812345678"}
     http = httpx2.AsyncClient(transport=httpx2.MockTransport(lambda _: httpx2.Response(200, json=newer | older)))
     required = {name: "x" for name, field in KINDS[kind].options.model_fields.items() if field.is_required()}
-    upstream = KINDS[kind].open(KINDS[kind].options(**required, are_addresses_checked=is_checked), http, lambda: NOW)
+    upstream = KINDS[kind].open(KINDS[kind].options(**required, **given), http, lambda: NOW)
     assert asyncio.run(upstream.person_of(SignIn("", "", "", ""), {"ticketId": "t", "ticket": "t"})).phone == phone
