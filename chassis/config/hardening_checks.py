@@ -1,4 +1,4 @@
-"""Security hardening checks: finds settings of a process that weaken the platform, for `onehall doctor --hardening`.
+"""Security hardening checks: finds settings of a process that weaken the platform, for `onehall doctor`.
 
 No process sees the settings of another one. So each checks its own, and reports the result at `/statusz`: names of
 settings, never their values.
@@ -14,6 +14,7 @@ from contextlib import suppress
 from ipaddress import IPv4Network, IPv6Network, ip_network
 from urllib.parse import SplitResult, unquote, urlsplit
 
+from chassis.net.tls_default import is_loopback_host
 from onehall.contracts import topology
 from onehall.contracts.ip_addresses import parse_ip, parse_network
 
@@ -142,7 +143,10 @@ def _trial_settings(settings: Environment) -> Iterator[str]:
     if is_public and settings["ONEHALL_BASE_URL"].startswith("http://"):
         yield "ONEHALL_BASE_URL"
     if is_public or _is_production(settings):
-        yield from settings.keys() & {"AUTHLIB_INSECURE_TRANSPORT", "ONEHALL_FAILPOINT"}
+        yield from settings.keys() & {"ONEHALL_FAILPOINT"}
+        # a trial of Compose without a proxy cannot work without this setting
+        if not is_loopback_host(_split(settings.get("ONEHALL_BASE_URL", "")).hostname or ""):
+            yield from settings.keys() & {"AUTHLIB_INSECURE_TRANSPORT"}
 
 
 def secrets_of(settings: Environment) -> Iterator[tuple[str, str]]:

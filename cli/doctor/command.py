@@ -7,6 +7,7 @@ import os
 import shutil
 import sys
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
 from functools import partial
 from typing import BinaryIO
 
@@ -32,12 +33,20 @@ SHORT_SECONDS = 3.0
 """How long the checks that read tables may take if a database is known to be locked or down."""
 
 
+@dataclass(frozen=True, slots=True)
+class Report:
+    """The two kinds are kept apart, so that the verdict does not blame an outage on an unsafe setting."""
+
+    health: list[Finding]
+    safety: list[Finding]
+
+
 @click.command()
-@click.option("--hardening", "is_hardening", is_flag=True, help="Show instead what makes the platform less safe.")
+@click.option("--hardening", "is_hardening", is_flag=True, help="Show only what makes the platform less safe.")
 @click.option(
     "--policies",
     type=click.File("rb"),
-    help="With --hardening: a file with the network policies of Kubernetes, or - for the standard input.",
+    help="A file with the network policies of Kubernetes, or - for the standard input.",
 )
 @with_json
 def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None:
@@ -45,28 +54,37 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
 
     You see since when it is wrong, what people notice, and which command comes next. There is a line for each process
     and database, for disk, broker, email, text messages, registers and files, and for everything that ends within 30
-    days. The processes report what they last saw, so no external server is contacted. Exit code: 0 if all is well, 1 if
-    something is wrong, 2 if not everything could be checked.
+    days. Settings and rights that make the platform less safe count as wrong. The processes report what they last saw,
+    so no external server is contacted. Exit code: 0 if all is well, 1 if something is wrong, 2 if not everything could
+    be checked.
     """
-    if policies and not is_hardening:
-        raise click.UsageError("--policies needs --hardening")
     # scripts get the same output with every language
     language = ENGLISH if as_json else current_language()
     if "ONEHALL_ENVIRONMENT" not in os.environ and not settings.local_environment():
         sys.exit(format_text("no-platform", {"file": state_folder() / "environment"}, language))
     settings.load_local_environment()
-    found = hardening.find(policies.read() if policies else None) if is_hardening else _find()
-    lines = [finding.to_line(language) for finding in found]
-    verdict = None if is_hardening else _verdict(lines, language)
+    network = policies.read() if policies else None
+    if is_hardening:
+        lines = [finding.to_line(language) for finding in hardening.find(network)]
+        verdict = None
+    else:
+        report = _examine(network)
+        health = [finding.to_line(language) for finding in report.health]
+        safety = [finding.to_line(language) for finding in report.safety]
+        lines = [*health, *safety]
+        verdict = _verdict(health, safety, language)
     lines.sort(key=lambda line: list(State).index(line.state))
     print_and_exit(lines, as_json=as_json, verdict=verdict, language=language)
 
 
-def _find() -> list[Finding]:
+def _examine(network: bytes | None = None) -> Report:
+    safety = hardening.about_policies(network)
     checks: dict[str, Callable[[], object]] = {
         "processes": process_status.poll_all,
         "databases": databases.check,
         "locks": database_locks.find,
+        "roles": lambda: list(hardening.about_roles()),
+        "ports": lambda: list(hardening.about_ports()),
     }
     first = parallel_checks.run_all(checks)
     statuses = first["processes"]
@@ -100,18 +118,28 @@ def _find() -> list[Finding]:
         found += result if isinstance(result, list) else [Finding(State.UNSEEN, unseen)]
     found += upload_decoding.find()
     version = Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})
-    return [*root_causes.without_effects(found), version]
+    safety += hardening.about_processes(statuses if isinstance(statuses, list) else [])
+    for result in (first["roles"], first["ports"]):
+        if isinstance(result, list):
+            safety += result
+        else:
+            safety.append(Finding(State.UNSEEN, "weak-unseen", next="onehall doctor --hardening"))
+    return Report([*root_causes.without_effects(found), version], safety)
 
 
-def _verdict(lines: Sequence[Line], language: str) -> str:
-    wrong = [line for line in lines if line.state == State.WRONG]
+def _verdict(health: Sequence[Line], safety: Sequence[Line], language: str) -> str:
+    wrong = [line for line in health if line.state == State.WRONG]
     third_party = [line.what for line in wrong if line.more.get("is_theirs")]
-    if not wrong:
-        which = "unseen" if any(line.state == State.UNSEEN for line in lines) else "well"
-    elif len(third_party) == len(wrong):
+    if wrong and len(third_party) == len(wrong):
         which = "theirs"
-    else:
+    elif wrong:
         which = "both" if third_party else "ours"
+    elif any(line.state == State.WRONG for line in safety):
+        which = "unsafe"
+    elif any(line.state == State.UNSEEN for line in (*health, *safety)):
+        which = "unseen"
+    else:
+        which = "well"
     return format_text(f"verdict.{which}", {"theirs": ", ".join(third_party)}, language)
 
 

@@ -1,10 +1,10 @@
-"""Security hardening checks of a running platform, for `onehall doctor --hardening`."""
+"""Security hardening checks of a running platform, for `onehall doctor`."""
 
 from __future__ import annotations
 
 import os
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from urllib.parse import unquote, urlsplit
 
@@ -49,19 +49,30 @@ _RIGHTS = text(
 
 
 def find(network: bytes | None = None) -> list[Finding]:
-    """Return a finding for each thing that was checked. `network` has the network policies of Kubernetes as YAML."""
+    """Run these checks alone, and say which processes they could not see."""
     statuses: list[ProcessStatus] = []
-    found = [] if network is None else [network_policies.check(network)]
+    found = about_policies(network)
     try:
         statuses = process_status.poll_all()
     except ProcessesNotFound as unfound:
         found.append(Finding(State.UNSEEN, unfound.args[0]))
-    found += [*_about_settings(statuses), *_about_broker(statuses), *_about_roles(), *_about_ports()]
+    found += [*about_processes(statuses), *about_roles(), *about_ports()]
     if silent := sorted({each.process for each in statuses if hardening_checks.ENTRY not in (each.status or {})}):
         found.append(Finding(State.UNSEEN, "weak-untold", {"processes": ", ".join(silent)}, next="onehall doctor"))
-    if network is None and "KUBERNETES_SERVICE_HOST" in os.environ:
-        found.append(Finding(State.NOTE, "weak-policies", next=network_policies.COMMAND))
     return found
+
+
+def about_processes(statuses: Sequence[ProcessStatus]) -> list[Finding]:
+    return [*_about_settings(statuses), *_about_broker(statuses)]
+
+
+def about_policies(network: bytes | None) -> list[Finding]:
+    """`network` has the network policies of Kubernetes as YAML."""
+    if network is not None:
+        return [network_policies.check(network)]
+    if "KUBERNETES_SERVICE_HOST" in os.environ:
+        return [Finding(State.NOTE, "weak-policies", next=network_policies.COMMAND)]
+    return []
 
 
 def _about_settings(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
@@ -100,7 +111,7 @@ def _about_broker(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
             yield Finding(State.WRONG, "broker-rights-wide", {"account": account, "rights": ", ".join(sorted(rights))})
 
 
-def _about_roles() -> Iterator[Finding]:
+def about_roles() -> Iterator[Finding]:
     """Yield a finding for each service's role in PostgreSQL: it needs its own database, and nothing else."""
     urls = {name: os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL") for name in topology.SERVICES}
     databases = {name: unquote(urlsplit(url).path.removeprefix("/")) for name, url in urls.items() if url}
@@ -130,7 +141,7 @@ def _rights(service: str, others: list[str]) -> tuple[bool, list[str], list[str]
     return bool(administers), list(open_to), list(roles)
 
 
-def _about_ports() -> Iterator[Finding]:
+def about_ports() -> Iterator[Finding]:
     """Yield a finding about the public URL: it must not expose the processes' status and metrics endpoints."""
     if os.environ.get("ONEHALL_ENVIRONMENT") != "production":
         yield Finding(State.NOTE, "ports-skipped")

@@ -1,4 +1,4 @@
-"""Finds for `onehall doctor --hardening` the network policies of Kubernetes that allow any IP address.
+"""Finds for `onehall doctor` the network policies of Kubernetes that allow any IP address.
 
 The operator's pod has neither `kubectl` nor an account at the cluster, so somebody has to hand the policies in.
 """
@@ -16,7 +16,7 @@ from chassis.diagnostics.findings import Finding, State
 
 COMMAND = (
     "kubectl -n onehall get networkpolicy -o yaml"
-    " | kubectl -n onehall exec -i job/operator -- onehall doctor --hardening --policies -"
+    " | kubectl -n onehall exec -i job/operator -- onehall doctor --policies -"
 )
 
 _PRIVATE = ip_network("10.0.0.0/8"), ip_network("fc00::/7")

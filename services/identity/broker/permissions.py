@@ -1,4 +1,4 @@
-"""Least-privilege check for `onehall doctor --hardening`: finds accounts of the platform that have more permissions at
+"""Least-privilege check for `onehall doctor`: finds accounts of the platform that have more permissions at
 the message broker than they need. The broker shows permissions to administrators only, and no other process of ours is
 one."""
 

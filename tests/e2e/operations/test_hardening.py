@@ -31,6 +31,12 @@ def test_a_weak_secret_is_named_with_what_to_do_and_not_shown(platform: Platform
     assert platform.environment["ONEHALL_RPC_SECRET"] not in stdout
 
 
+def test_the_plain_doctor_names_a_weak_secret(platform: Platform) -> None:
+    code, stdout, _ = call_command(platform.environment | UNSAFE, "doctor", "--json")
+    lines = {line["code"]: line["state"] for line in json.loads(stdout)["lines"]}
+    assert (code, lines["weak-short"], lines["role-well"]) == (1, "wrong", "well")
+
+
 def test_identity_reports_the_broker_permissions(platform: Platform) -> None:
     def is_reported() -> bool:
         return '"broker-rights-well"' in call_command(platform.environment, "doctor", "--hardening", "--json")[1]

@@ -55,14 +55,14 @@ def test_memberships_of_a_role_are_named(servers: Platform, monkeypatch: pytest.
     for service in topology.SERVICES:
         name = f"ONEHALL_{service.upper()}_DATABASE_URL"
         monkeypatch.setenv(name, servers.environment[name])
-    assert {found.code for found in hardening._about_roles()} == {"role-well"}
+    assert {found.code for found in hardening.about_roles()} == {"role-well"}
     group = f"group_{uuid.uuid4().hex}"
     with closing(database.connect(servers.ports["database"], servers.secret["database"])) as connection:
         connection.autocommit = True
         cursor = connection.cursor()
         cursor.execute(f"CREATE ROLE {group} NOINHERIT IN ROLE pg_read_all_data ROLE rating")
         try:
-            (found,) = (each for each in hardening._about_roles() if each.code != "role-well")
+            (found,) = (each for each in hardening.about_roles() if each.code != "role-well")
         finally:
             cursor.execute(f"DROP ROLE {group}")
     assert found.to_line().says == f"it is a member of the roles {group}, pg_read_all_data"

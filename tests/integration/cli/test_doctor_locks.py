@@ -36,7 +36,7 @@ def test_a_locked_table_is_the_one_finding_and_names_its_holder(url: str, monkey
     monkeypatch.setattr(command, "SHORT_SECONDS", 1.2)
     with closing(psycopg2.connect(url, application_name="psql")) as forgotten:
         forgotten.cursor().execute("LOCK TABLE cases")
-        found = command._find()
+        found = command._examine().health
         pid = forgotten.info.backend_pid
     (finding,) = (each for each in found if each.state == State.WRONG)
     assert "stored-unseen" not in [each.code for each in found]

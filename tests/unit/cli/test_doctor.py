@@ -405,7 +405,7 @@ def problems_with(monkeypatch, parts):
     )
     for check in ("databases.check", "database_locks.find", "tables.find", "tables.load_logins", "certificates.find"):
         monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])
-    return [found for found in command._find() if found.state == State.WRONG]
+    return [found for found in command._examine().health if found.state == State.WRONG]
 
 
 @pytest.mark.parametrize(

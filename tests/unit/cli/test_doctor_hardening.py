@@ -1,4 +1,4 @@
-"""`onehall doctor --hardening` names accounts at the broker and network policies that allow too much."""
+"""`onehall doctor` names accounts at the broker and network policies that allow too much."""
 
 from __future__ import annotations
 
@@ -60,13 +60,34 @@ def test_broker_permissions_reported_by_identity_become_a_finding(
     assert (found.state, found.to_line().code, found.values) == expected
 
 
-def test_the_open_policies_of_the_base_are_named(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.fixture
+def healthy(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    """A local platform in which no check finds a fault."""
+    monkeypatch.setattr("os.environ", {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_STATE": str(tmp_path)})
     monkeypatch.setattr(hardening.process_status, "poll_all", list)
-    monkeypatch.setattr(hardening, "_about_roles", list)
-    environment = {"ONEHALL_ENVIRONMENT": "local", "KUBERNETES_SERVICE_HOST": "cluster"}
+    for check in ("status_checks.about_processes", "status_checks.about_work", "databases.findings_of"):
+        monkeypatch.setattr(f"cli.doctor.command.{check}", lambda *_: [])
+    for check in ("databases.check", "database_locks.find", "tables.find", "tables.load_logins", "certificates.find"):
+        monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])
+    monkeypatch.setattr(hardening, "about_roles", list)
+
+
+@pytest.mark.usefixtures("healthy")
+@pytest.mark.parametrize(
+    ("secret", "code", "verdict"), [("3f9c" * 8, 0, "All is well."), ("short", 1, "settings or rights are not safe.")]
+)
+def test_the_plain_doctor_checks_the_settings(secret: str, code: int, verdict: str) -> None:
+    result = CliRunner().invoke(command.doctor, env={"ONEHALL_RPC_SECRET": secret})
+    assert (result.exit_code, result.stdout.endswith(f"{verdict}\n")) == (code, True), result.stdout
+
+
+@pytest.mark.usefixtures("healthy")
+@pytest.mark.parametrize("only", [[], ["--hardening"]])
+def test_the_open_policies_of_the_base_are_named(only: list[str]) -> None:
+    environment = {"KUBERNETES_SERVICE_HOST": "cluster"}
 
     def lines(*more: str) -> dict[str, Any]:
-        result = CliRunner().invoke(command.doctor, ["--hardening", "--json", *more], BASE.read_bytes(), environment)
+        result = CliRunner().invoke(command.doctor, [*only, "--json", *more], BASE.read_bytes(), environment)
         return {line["code"]: line for line in json.loads(result.stdout)["lines"] if "policies" in line["code"]}
 
     (found,) = lines("--policies", "-").values()
@@ -117,6 +138,6 @@ def test_what_was_not_checked_is_not_ok(
     monkeypatch.setattr("os.environ", {"ONEHALL_ENVIRONMENT": environment, "ONEHALL_BASE_URL": address})
     found = [each for each in hardening._about_settings([]) if each.state != State.WELL]
     assert {each.code for each in found} == skipped
-    found += [*hardening._about_roles(), *(hardening._about_ports() if environment == "local" else ())]
+    found += [*hardening.about_roles(), *(hardening.about_ports() if environment == "local" else ())]
     assert len(found) == len(skipped) + 4 + (environment == "local")
     assert [each.code for each in found if not each.to_line("zh-Hans").says.startswith("未检查")] == []

@@ -26,7 +26,7 @@ def test_locks_that_cannot_be_read_are_unseen(monkeypatch):
 def test_doctor_names_each_check_that_has_timed_out(monkeypatch):
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
     monkeypatch.setattr(parallel_checks, "run_all", lambda checks, *_: dict.fromkeys(checks, TimeoutError()))
-    unseen = {finding.code for finding in command._find() if finding.state == State.UNSEEN}
+    unseen = {finding.code for finding in command._examine().health if finding.state == State.UNSEEN}
     assert {"locks-unseen", "certificates-unseen", "stored-unseen"} <= unseen
     unseen = {finding.code for finding in tables.find() if finding.state == State.UNSEEN}
     assert unseen == {"events-unseen", "clients-unseen", "logins-unseen", "agreements-unseen", "stored-unseen"}

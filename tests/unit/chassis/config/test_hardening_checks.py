@@ -102,6 +102,11 @@ def test_what_stays_on_this_machine_need_not_be_encrypted(host: str) -> None:
     )
 
 
+def test_a_trial_of_compose_on_loopback_may_use_http() -> None:
+    trial = {"ONEHALL_BASE_URL": "http://127.0.0.1:8000", "AUTHLIB_INSECURE_TRANSPORT": "1"}
+    assert hardening_checks.find_violations(HARDENED | trial, "cases") == {}
+
+
 def test_status_reports_setting_names_but_no_values(monkeypatch: pytest.MonkeyPatch) -> None:
     for name, value in (HARDENED | {"ONEHALL_RPC_SECRET": OTHER, "ONEHALL_WEB_CLIENT_SECRET": "hall"}).items():
         monkeypatch.setenv(name, value)
