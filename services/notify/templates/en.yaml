@@ -146,7 +146,7 @@ short-subjects:
   company.invited: Invited by a company
   company.representative-replaced: Your role has ended
   company.member-removed: Your role has ended
-  company.rights-changed: Your role was changed
+  company.rights-changed: Your rights changed
   company.representative-changed: New representative
   case.escalated: Overdue case
   case.escalated-further: Overdue case
