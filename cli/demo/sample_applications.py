@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
+from chassis.domain.responses.result_drafts import ResultDraft
 from cli.common.i18n import current_language
 from gateway.printing import specimens
 from onehall.contracts.actors import IN_PERSON, Actor
@@ -22,6 +23,7 @@ _ON_EVERY_PAPER: Final = ("full_name", "id_number", "birth_date")
 # Results and official forms print these answers, and are in Chinese whatever the terminal's language.
 _ADDRESSES: Final = ("广安市广安区思源大道{number}号", "广安市广安区建安北路{number}号", "广安市广安区幸福路{number}号")
 _HOME_TOWN: Final = "南充市顺庆区人民中路{number}号"
+_AMOUNT: Final = "180"
 _EMPLOYER: Final = "广安区实验食品有限公司"
 
 
@@ -79,13 +81,23 @@ def fill_in(item: ServiceItem, person: Person) -> dict[str, Any]:
     return answers
 
 
-def fill_in_approval(item: ServiceItem, person: Person) -> dict[str, Any]:
-    """Return the details of an approval: the values that the officer has to enter."""
+def fill_in_granted(item: ServiceItem, person: Person) -> dict[str, Any]:
+    """Return the values that the officer has to enter for the result."""
     granted = {}
     for name, field in granted_in(item.description).items():
         if field.get("format") == "credit-code":
             granted[name] = _invent_credit_code(person)
-    return {"granted": granted}
+    return granted
+
+
+def fill_in_draft(draft: ResultDraft) -> dict[str, Any]:
+    """Return the officer's answers to what the draft of a result asks."""
+    edits: dict[str, Any] = {"digest": draft["digest"]}
+    if draft["asks"]["payment"] == "required" and not draft["proposed"]["payment"]:
+        edits["payment"] = {"amount": _AMOUNT, "period": "once"}
+    if draft["asks"]["concerned"] == "required" and not draft["proposed"]["concerned"]:
+        edits["concerns_nobody"] = True
+    return edits
 
 
 def _invent_credit_code(person: Person) -> str:

@@ -21,10 +21,11 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
-from cli.demo.sample_applications import PHOTO, Person, draw_specimen, fill_in, fill_in_approval
+from cli.demo.sample_applications import PHOTO, Person, draw_specimen, fill_in, fill_in_draft, fill_in_granted
 from gateway.printing.specimens import draw_portrait
 from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions
+from services.cases.casework.case_file import get_result_draft
 from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.handling import deadline_timers
@@ -175,12 +176,17 @@ class Casework:
         tx = replace(self._tx, actor=actor)
         case_actions.act_on_case(tx, case.number, action, note=note, details=details, versions=ANY_VERSION)
 
-    def approve(self, case: SampleCase, note: str | None = None) -> None:
+    def approve(self, case: SampleCase) -> None:
         """The officer enters what the result needs. An applicant without uploads has their photo taken first."""
         tx = replace(self._tx, actor=case.officer)
         if photo_errors(tx, load_case(tx.session, case.number), case.item):
             self._upload(case.person, "hall", PHOTO, _draw_photo(), number=case.number)
-        self.act(case.officer, case, "approve", note, **fill_in_approval(case.item, case.person))
+        self.act(case.officer, case, "approve", granted=fill_in_granted(case.item, case.person))
+
+    def approve_draft(self, case: SampleCase) -> None:
+        """The officer reads the draft of the result with its notes, and answers what it asks."""
+        draft = get_result_draft(replace(self._tx, actor=case.officer), case.number)
+        self.act(case.officer, case, "approve", result=fill_in_draft(draft), confirmed=draft["notes"])
 
     def inform(self, case: SampleCase) -> None:
         """Save that the applicant knows of the decision or the request. Invented people never read their inbox, so

@@ -39,6 +39,8 @@ LATE_WORKING_DAYS: Final = 5
 
 OTHER_ITEMS: Final = (SOLE_TRADER, OUTPATIENT, PERSONNEL_FILE, MEALS)
 """One for each department. Demos of early releases lack some."""
+FROM_GUIDES: Final = (OUTPATIENT, PERSONNEL_FILE)
+"""These need uploads, and their drafts may ask the officer for an amount."""
 
 _BLURRED: Final = [{"document": PHOTO, "reason": UNREADABLE}]
 
@@ -101,7 +103,7 @@ class Year:
     def _file(self, item: str) -> SampleCase:
         """Drawing specimens takes time, so a closed case has them only if it could not be filed without."""
         channel = "app" if item == MEALS else next(self._channels)
-        if item in (OUTPATIENT, PERSONNEL_FILE) and channel != "hall":
+        if item in FROM_GUIDES and channel != "hall":
             return self._work.file_with_specimens(Request(item, channel))
         return self._work.file(item, channel)
 
@@ -121,7 +123,10 @@ class Year:
         yield _at(day + timedelta(days=days), 16)
         if days > 1:
             self._work.run_clock(case)
-        self._work.approve(case)
+        if item in FROM_GUIDES:
+            self._work.approve_draft(case)
+        else:
+            self._work.approve(case)
         yield _at(_find_day_of_fetching(day, days), 15)
         self._work.act(self._clerk, case, "deliver", way="counter")
         return case
