@@ -44,7 +44,7 @@ def complete_action(
     given = members
     while True:
         response = send(members)
-        if response.status_code != httpx2.codes.UNPROCESSABLE_ENTITY:
+        if response.status_code != httpx2.codes.UNPROCESSABLE_CONTENT:
             return response
         added = _confirm(members, list_warnings(response))
         if originals := _list_named(response, "/seen/"):
@@ -64,7 +64,7 @@ def list_warnings(response: httpx2.Response) -> list[str]:
 
 
 def lacks_photo(response: httpx2.Response) -> bool:
-    return response.status_code == httpx2.codes.UNPROCESSABLE_ENTITY and "photo" in _list_named(response, "/documents/")
+    return response.status_code == httpx2.codes.UNPROCESSABLE_CONTENT and "photo" in _list_named(response, "/documents/")
 
 
 def _list_named(response: httpx2.Response, prefix: str) -> list[str]:
