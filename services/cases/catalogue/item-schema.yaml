@@ -381,8 +381,7 @@ properties:
             maxProperties: 30
             propertyNames: {pattern: "^[a-z][a-z0-9_]{0,39}$"}
             additionalProperties: {$ref: "#/$defs/granted"}
-      # nobody can approve without what is required in `granted`, and without the photo. Otherwise programs can that do
-      # not know of them
+      # it has no effect, but stored items and editors' files may have it
       complete: {type: boolean}
     # the first field names the person
     dependentRequired: {granted: [fields], situation_effects: [effect], hand_back: [effect], one_per_holder: [effect], record_type: [effect]}

@@ -186,6 +186,8 @@ class _PlayedCase:
     def _act(self, action):
         if action in ("correct", "withdraw"):
             self.cases.act(self.number, action, self.citizen)
+        elif action == "approve":
+            self.cases.approve_anyway(self.number, self._officer())
         else:
             self.cases.act(self.number, action, self._officer())
 
