@@ -30,7 +30,7 @@ from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.handling import deadline_timers
 from services.cases.core.locking_and_history import lock_with_clock
-from services.cases.core.store import load_case, save_change
+from services.cases.core.store import save_change
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, store
 from services.cases.documents.attachments.domain import Attachment
@@ -179,7 +179,8 @@ class Casework:
     def approve(self, case: SampleCase) -> None:
         """The officer enters what the result needs. An applicant without uploads has their photo taken first."""
         tx = replace(self._tx, actor=case.officer)
-        if photo_errors(tx, load_case(tx.session, case.number), case.item):
+        locked, _ = lock_with_clock(tx.session, case.number)
+        if photo_errors(tx, locked, case.item):
             self._upload(case.person, "hall", PHOTO, _draw_photo(), number=case.number)
         self.act(case.officer, case, "approve", granted=fill_in_granted(case.item, case.person))
 
