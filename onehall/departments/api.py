@@ -772,9 +772,9 @@ class Case(TypedDict):
     is_automatic: NotRequired[bool | None]
     """true if its approval was automatic, so that no person has decided it"""
     unconfirmed: NotRequired[list[str] | None]
-    """for the office, in the response to the approval of a payment and in `GET /cases/{number}`: the warnings
-    that nobody has confirmed, such as `granted-before:NUMBER`, and `person-missing`. Check them before you
-    pay"""
+    """for the office, in `GET /cases/{number}`: the unconfirmed warnings that are stored with an old approval of
+    a payment, such as `granted-before:NUMBER` or `person-missing`. Check them before you pay. New approvals
+    have none"""
     collection: NotRequired[str | None]
     """of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or `payment`
     if there is no paper. An enquiry has `answer`, and a report `receipt`. Without it, the result is ready at
