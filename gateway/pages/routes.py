@@ -78,6 +78,7 @@ from gateway.pages.counter import (
     receipt,
     sign_in_and_visits,
     visit,
+    waiting_guardianships,
     written_authority,
 )
 from gateway.pages.counter import companies as counter_companies
@@ -251,6 +252,7 @@ for page_router in (
     account_management.closed,
     security.well_known,
     identity_check.router,
+    waiting_guardianships.router,
     queue.router,
     account_recovery.router,
 ):

@@ -19,6 +19,7 @@ from onehall.contracts.events import (
     Event,
     EvidenceAnswered,
     StaffEvent,
+    WardCasesHeld,
 )
 
 SERVICES = ("identity", "cases", "notify", "rating")
@@ -137,8 +138,8 @@ def heard_by(service: str, source: str) -> tuple[type[Event], ...]:
     """Return the event types of the publisher `source` that a service gets.
 
     Events about accesses to citizens' data go only to the service that keeps the access log. From `identity`, changes
-    of staff go only to `WORKPLACES`, which get nothing else but joined or erased accounts and changed companies.
-    The other services get all other events of `identity`.
+    of staff go only to `WORKPLACES`, which get nothing else but joined or erased accounts, changed companies and
+    held cases. The other services get all other events of `identity`.
     """
     if service == ACCESS_LOG:
         return tuple(event for event in events_of(source) if event.is_alone)
@@ -146,7 +147,7 @@ def heard_by(service: str, source: str) -> tuple[type[Event], ...]:
         return tuple(
             event
             for event in events_of(source)
-            if event in (AccountErased, AccountsJoined, CompanyChanged)
+            if event in (AccountErased, AccountsJoined, CompanyChanged, WardCasesHeld)
             or issubclass(event, StaffEvent) == (service in WORKPLACES)
         )
     return tuple(event for event in events_of(source) if not event.is_alone)

@@ -78,7 +78,9 @@ TABLES: Final[Tables] = {
     ),
     "company_members": _of_person("person", "memberships", mentions="offered_by ended_by"),
     "invited_identifiers": _of_account(Withheld("the number of somebody else"), _INVITATION),
-    "mandates": _of_person("principal agent", "mandates_given mandates_taken", mentions="ended_by confirmed_by"),
+    "mandates": _of_person(
+        "principal agent", "mandates_given mandates_taken", mentions="ended_by confirmed_by countersigned_by"
+    ),
     "mandate_requests": (
         Personal("agent", merge=DELETE, closing=DELETE, export="mandate_requests", retention=WITH_ACCOUNT),
         Personal(

@@ -230,6 +230,8 @@ routes:
   POST /api/v1/presence/accounts: {names: person, may: "", sends: {id_number: "{id_number}", name: 陈晓明}}
   POST /api/v1/assurance: {names: person, may: "", sends: {username: citizen, id_number: "{id_number}"}}
   POST /api/v1/guardianships: {names: person, may: "", sends: {ward_id_number: "{id_number}", guardian_id_number: "{id_number}"}}
+  POST /api/v1/guardianships/{mandate}/countersign: {names: mandate, may: "", sends: {ward_id_number: "1", guardian_name: x, proof: appointment}}
+  DELETE /api/v1/guardianships/{mandate}: {names: mandate, may: ""}
 
   # by a token that only the client has
   GET /oauth/register/{client_id}: {names: client}
@@ -412,6 +414,10 @@ routes:
   POST /account/mandates/asked/{request}/end: {names: mandate-request, may: citizen, once: true}
   POST /agree/{request}: {names: mandate-request, may: stranger agent, once: true}
   POST /agree/{request}/decline: {names: mandate-request, may: stranger agent, once: true}
+  GET /hall/guardianships/{mandate}: {names: mandate, may: ""}
+  POST /hall/guardianships/{mandate}: {names: mandate, may: ""}
+  GET /hall/guardianships/{mandate}/end: {names: mandate, may: ""}
+  POST /hall/guardianships/{mandate}/end: {names: mandate, may: ""}
   POST /hall/visit/guardianships/{mandate}/serve: {names: mandate, may: ""}
   GET /hall/visit/guardianships/{mandate}/end: {names: mandate, may: ""}
   POST /hall/visit/guardianships/{mandate}/end: {names: mandate, may: ""}

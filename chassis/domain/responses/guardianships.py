@@ -1,10 +1,12 @@
-"""What a clerk enters and reads about the guardianships of the person at the counter."""
+"""What a clerk enters and reads about guardianships."""
 
 from typing import Final, Literal, TypedDict, get_args
 
 Proof = Literal["household-register", "birth-certificate", "adoption-certificate", "court-decision", "appointment"]
-"""The kind of document that has shown a clerk who a child's guardian is."""
+"""The kind of document that has shown a clerk who somebody's guardian is."""
 PROOFS: Final[tuple[Proof, ...]] = get_args(Proof)
+PROOFS_FOR_ADULTS: Final[tuple[Proof, ...]] = ("court-decision", "appointment")
+"""Kinship alone makes nobody the guardian of an adult."""
 
 Obstacle = Literal["card-not-read"]
 
@@ -17,6 +19,22 @@ class GuardianshipEntry(TypedDict):
     proof: str
     ward_birth_date: str
     guardian_birth_date: str
+    until: str
+    """the last day. It is empty if the guardianship lasts until a child comes of age"""
+
+
+class Countersignature(TypedDict):
+    """What the second clerk has read in the proof, as it was typed."""
+
+    ward_id_number: str
+    guardian_name: str
+    proof: str
+
+
+class RecordedGuardianship(TypedDict):
+    id: str
+    status: str
+    ends_at: str
 
 
 class GuardianshipView(TypedDict):
@@ -24,9 +42,30 @@ class GuardianshipView(TypedDict):
     name: str
     """the other person's"""
     proof: Proof | None
-    """None if it was confirmed through the API"""
+    """None if it was recorded when no proof was asked for"""
     created_at: str
     ends_at: str
+    is_waiting: bool
+    """for a second clerk"""
+
+
+class WaitingGuardianship(TypedDict):
+    """A guardianship that needs a second clerk. Clerks of all halls read it, so both names are masked."""
+
+    id: str
+    ward: str
+    guardian: str
+    recorded_by: str
+    """the first clerk's name"""
+    created_at: str
+    ends_at: str
+    can_countersign: bool
+    """false for the clerk who has recorded it"""
+
+
+class WaitingGuardianships(TypedDict):
+    items: list[WaitingGuardianship]
+    next: str | None
 
 
 class CounterGuardianships(TypedDict):

@@ -8,6 +8,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
+from chassis.domain.responses.guardianships import Proof
 from gateway.api.person_id_schemas import IdentityDocument
 from gateway.api.schemas import DAY_FORMAT, Body, Code, Text
 
@@ -32,7 +33,9 @@ class Mandate(BaseModel):
     )
     item: str | None
     number: str | None
-    status: Literal["offered", "live", "ended"]
+    status: Literal["offered", "waiting", "live", "ended"] = Field(
+        description="a guardianship is `waiting` until a second clerk countersigns it"
+    )
     created_at: datetime
     ends_at: datetime
     ended_by: str | None
@@ -44,7 +47,7 @@ class Mandates(BaseModel):
 
 
 class Confirmation(Body):
-    """The guardianship to confirm. Name each of the two people, ward and guardian, either by `..._id_number` or by
+    """The guardianship to record. Name each of the two people, ward and guardian, either by `..._id_number` or by
     `..._document`."""
 
     ward_id_number: Who | None = None
@@ -54,7 +57,11 @@ class Confirmation(Body):
     ward_birth_date: Day | None = Field(default=None, description="needed if the number does not contain it")
     guardian_birth_date: Day | None = Field(default=None, description="needed if the number does not contain it")
     ward_name: Annotated[Text, Field(min_length=1, max_length=100)] | None = Field(
-        default=None, description="needed for a ward who has no account yet"
+        default=None, description="needed, and compared with the name of the ward's account"
+    )
+    proof: Proof | None = Field(
+        default=None,
+        description="needed: the original that you have seen. For an adult, `court-decision` or `appointment`",
     )
     until: Day | None = Field(
         default=None, description="the last day, at most a year from now; needed if the ward is an adult"
@@ -64,3 +71,28 @@ class Confirmation(Body):
 class ConfirmedGuardianship(BaseModel):
     id: UUID
     ends_at: datetime
+    status: Literal["waiting", "live"]
+
+
+class ProofRead(Body):
+    """What the second clerk has read in the proof. Name the ward either by `ward_id_number` or by `ward_document`."""
+
+    ward_id_number: Who | None = None
+    ward_document: IdentityDocument | None = None
+    guardian_name: Annotated[Text, Field(min_length=1, max_length=100)]
+    proof: Proof
+
+
+class WaitingGuardianship(BaseModel):
+    id: UUID
+    ward: str = Field(description="the name, masked")
+    guardian: str = Field(description="the name, masked")
+    recorded_by: str = Field(description="the first clerk's name")
+    created_at: datetime
+    ends_at: datetime
+    can_countersign: bool = Field(description="false for the clerk who has recorded it")
+
+
+class WaitingGuardianships(BaseModel):
+    items: list[WaitingGuardianship]
+    next: str | None = Field(description="the `cursor` of the next page")

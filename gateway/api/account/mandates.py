@@ -1,14 +1,23 @@
-"""Mandates: who may act for whom. Clerks also confirm guardianships here."""
+"""Mandates: who may act for whom. Clerks also record, countersign and end guardianships here."""
 
 from __future__ import annotations
 
 from starlette.responses import JSONResponse, Response
 
-from gateway.api.account.mandate_schemas import Confirmation, ConfirmedGuardianship, Mandate, MandateGrant, Mandates
+from chassis.domain.responses.guardianships import Countersignature, GuardianshipEntry
+from gateway.api.account.mandate_schemas import (
+    Confirmation,
+    ConfirmedGuardianship,
+    Mandate,
+    MandateGrant,
+    Mandates,
+    ProofRead,
+    WaitingGuardianships,
+)
 from gateway.api.authentication import ActorOfKnownClient, CasesActor, Services
 from gateway.api.person_id_schemas import number_of
 from gateway.api.router_factory import make_router
-from gateway.api.schemas import Id
+from gateway.api.schemas import Cursor, Id
 from gateway.rpc.methods import identity
 
 router = make_router("mandates")
@@ -50,10 +59,44 @@ async def end_mandate(services: Services, actor: CasesActor, mandate: Id) -> Res
 
 @router.post("/guardianships", status_code=201, response_model=ConfirmedGuardianship)
 async def confirm_guardianship(services: Services, actor: CasesActor, seen: Confirmation) -> Response:
-    """Confirm that somebody is the guardian of another person. Only for a clerk at the hall, who has seen both people's
-    identity documents and the proof of the guardianship."""
-    ward = number_of(seen.ward_id_number, seen.ward_document, "ward_")
+    """Record that somebody is the guardian of another person. Only for a clerk at the hall, who has seen the proof of
+    the guardianship and has read the guardian's card (`POST /presence`, at most two minutes earlier).
+
+    The guardianship of an adult has the status `waiting`, and opens nothing until a second clerk countersigns it. So
+    has that of a child who is already known, if no ID number shows the child's age."""
+    entry = GuardianshipEntry(
+        ward_id_number=number_of(seen.ward_id_number, seen.ward_document, "ward_"),
+        ward_name=seen.ward_name or "",
+        proof=seen.proof or "",
+        ward_birth_date=seen.ward_birth_date or "",
+        guardian_birth_date=seen.guardian_birth_date or "",
+        until=seen.until or "",
+    )
     guardian = number_of(seen.guardian_id_number, seen.guardian_document, "guardian_")
-    arguments = (ward, guardian, seen.ward_name, seen.until, seen.ward_birth_date, seen.guardian_birth_date)
-    confirmed = await services.by(actor).call(identity.confirm_guardianship, *arguments)
-    return JSONResponse(confirmed, status_code=201)
+    recorded = await services.by(actor).call(identity.record_guardianship_by_card, guardian, entry)
+    return JSONResponse(recorded, status_code=201)
+
+
+@router.get("/guardianships/waiting", response_model=WaitingGuardianships)
+async def list_waiting_guardianships(services: Services, actor: CasesActor, cursor: Cursor = None) -> Response:
+    """List the guardianships of all halls that wait for a second clerk, the newest first. Only for a clerk at the
+    hall."""
+    return JSONResponse(await services.by(actor).call(identity.list_waiting_guardianships, cursor))
+
+
+@router.post("/guardianships/{mandate:code}/countersign", status_code=204)
+async def countersign_guardianship(services: Services, actor: CasesActor, mandate: Id, read: ProofRead) -> Response:
+    """Put a waiting guardianship in force. Only for a clerk of any hall who has seen the proof, has not recorded the
+    guardianship, and is neither the ward nor one of the ward's guardians."""
+    ward = number_of(read.ward_id_number, read.ward_document, "ward_")
+    signature = Countersignature(ward_id_number=ward, guardian_name=read.guardian_name, proof=read.proof)
+    await services.by(actor).call(identity.countersign_guardianship, mandate, signature)
+    return Response(status_code=204)
+
+
+@router.delete("/guardianships/{mandate:code}", status_code=204)
+async def end_guardianship(services: Services, actor: CasesActor, mandate: Id) -> Response:
+    """End a guardianship, as a clerk at the hall. Unless it waits for a second clerk, first read the card of the ward
+    or the guardian (`POST /presence`). The ward and all guardians are notified."""
+    await services.by(actor).call(identity.end_guardianship_without_visit, mandate)
+    return Response(status_code=204)

@@ -59,7 +59,8 @@ requests:
   act_on_rectification: {action: answer, note: 已增开一个窗口，缩短等候时间。}
   set_preferences: {locale: zh-Hans, channels: [inbox, mail]}
   grant_mandate: {agent: citizen2, item: residence-permit, until: "2027-06-30"}
-  confirm_guardianship: {ward_id_number: "511602202001010010", guardian_id_number: *id_number, ward_name: 陈安安}
+  confirm_guardianship: {ward_id_number: "511602202001010010", guardian_id_number: *id_number, ward_name: 陈安安, proof: birth-certificate}
+  countersign_guardianship: {ward_id_number: "511602195001010011", guardian_name: 陈小明, proof: court-decision}
   invite_member: {person: "19900000002", role: handler}
   confirm_company: {credit_code: &credit_code 91511602MA0000001P, name: &company 广安好味道餐饮有限公司, address: &address 广安市广安区示范路18号}
   prove_presence: {id_number: *id_number}

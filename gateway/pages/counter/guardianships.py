@@ -1,4 +1,4 @@
-"""Guardians at the counter: the clerk records a child's guardian, acts for the child, or ends a record."""
+"""Guardians at the counter: the clerk records a guardian, acts for the ward, or ends a record."""
 
 from __future__ import annotations
 
@@ -25,10 +25,9 @@ from onehall.contracts.errors import Fault, InvalidInput, NotFound, TooManyAttem
 router = Router(prefix="/guardianships")
 
 _URL: Final = f"{START}guardianships"
-_MAX_TYPED: Final = 200
+MAX_TYPED: Final = 200
 """More than any field allows, so that a value that was cut off is still refused."""
 _ERROR_TEXTS: Final = {
-    ("/ward_id_number", "maximumAge"): "guardian-error.adult",
     ("/ward_id_number", "not"): "guardian-error.own",
     ("/ward_name", "maxLength"): "guardian-error.name",
     ("/ward_name", "same"): "guardian-error.other-name",
@@ -37,6 +36,8 @@ _ERROR_TEXTS: Final = {
     ("/guardian_birth_date", "required"): "guardian-error.birth-date",
     ("/guardian_birth_date", "minimumAge"): "guardian-error.minor",
     ("/proof", "required"): "guardian-error.proof",
+    ("/proof", "enum"): "guardian-error.adult-proof",
+    ("/until", "required"): "guardian-error.until",
 }
 
 
@@ -50,20 +51,20 @@ async def record_guardianship(page: ThisPage) -> Response:
     posted = await page.form()
     clerk = await clerk_of(page)
     entry = GuardianshipEntry(
-        ward_id_number=text_in(posted, "ward_id_number")[:_MAX_TYPED],
-        ward_name=text_in(posted, "ward_name")[:_MAX_TYPED],
-        proof=text_in(posted, "proof")[:_MAX_TYPED],
-        ward_birth_date=text_in(posted, "ward_birth_date")[:_MAX_TYPED],
-        guardian_birth_date=text_in(posted, "guardian_birth_date")[:_MAX_TYPED],
+        ward_id_number=text_in(posted, "ward_id_number")[:MAX_TYPED],
+        ward_name=text_in(posted, "ward_name")[:MAX_TYPED],
+        proof=text_in(posted, "proof")[:MAX_TYPED],
+        ward_birth_date=text_in(posted, "ward_birth_date")[:MAX_TYPED],
+        guardian_birth_date=text_in(posted, "guardian_birth_date")[:MAX_TYPED],
+        until=text_in(posted, "until")[:MAX_TYPED],
     )
     try:
-        await page.rpc.by(clerk.actor).call(identity.record_guardianship, page.signed_in.secret, entry)
+        recorded = await page.rpc.by(clerk.actor).call(identity.record_guardianship, page.signed_in.secret, entry)
     except InvalidInput as invalid:
-        errors = {error["pointer"].removeprefix("/"): _describe(page, error) for error in invalid.faults}
-        return await _show(page, 422, entry, errors)
+        return await _show(page, 422, entry, describe_faults(page, invalid))
     except TooManyAttempts:
         return await _show(page, 429, entry, {"ward_id_number": page.translate("guardians.limited")})
-    return RedirectResponse(f"{_URL}?done=recorded", 303)
+    return RedirectResponse(f"{_URL}?done={recorded['status']}", 303)
 
 
 @router.post("/{mandate:code}/serve")
@@ -87,14 +88,18 @@ async def return_to_guardian(page: ThisPage) -> Response:
 
 @router.get("/{mandate:code}/end")
 async def confirm_end(page: ThisPage, mandate: str) -> Response:
+    return ask_before_ending(page, _title_of_end(page, await _list(page), mandate), _URL, mandate)
+
+
+def ask_before_ending(page: Page, title: str, list_url: str, mandate: str) -> Response:
     t = page.translate
     question = Confirmation(
-        title=_title_of_end(page, await _list(page), mandate),
+        title=title,
         ends=[t("guardians.end-when"), t("guardians.end-effect"), t("guardians.end-told")],
         button=t("guardians.end"),
         keep=t("guardians.keep"),
-        action_url=f"{_URL}/{mandate}/end",
-        page=_URL,
+        action_url=f"{list_url}/{mandate}/end",
+        page=list_url,
     )
     return render_confirmation(page, question)
 
@@ -128,6 +133,10 @@ def _title_of_end(page: Page, listed: CounterGuardianships, mandate: str) -> str
     raise NotFound("mandate")
 
 
+def describe_faults(page: Page, invalid: InvalidInput) -> dict[str, str]:
+    return {error["pointer"].removeprefix("/"): _describe(page, error) for error in invalid.faults}
+
+
 def _describe(page: Page, error: Fault) -> str:
     key = _ERROR_TEXTS.get((error["pointer"], error["rule"]))
     return page.translate(key) if key else describe_error(error, page.translate)
@@ -148,5 +157,5 @@ async def _show(page: Page, status: int, filled: Mapping[str, object], errors: d
         last_day=partial(last_day, zone=page.state.zone),
         filled=filled,
         faults=errors,
-        done=done if done in ("recorded", "ended") else "",
+        done=done if done in ("live", "waiting", "ended") else "",
     )

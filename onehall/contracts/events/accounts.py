@@ -56,6 +56,38 @@ class CoGuardianAdded(AccountEvent):
     type = "account.co-guardian-added"
 
 
+class GuardianshipWaiting(AccountEvent):
+    """A guardianship opens nothing until a second clerk confirms it. The owner of this account is its ward or its
+    guardian."""
+
+    type = "account.guardianship-waiting"
+
+
+class GuardianshipCountersigned(AccountEvent):
+    """A second clerk has confirmed that the owner of this account is somebody's guardian."""
+
+    type = "account.guardianship-countersigned"
+
+
+@dataclass(frozen=True, slots=True)
+class WardCasesHeld(Event):
+    """The guardian of this account's owner cannot act, so the open cases do not lapse up to the day `until`. If
+    there are several such events for an account, the earliest day counts."""
+
+    type = "ward.cases-held"
+    source = "identity"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+    until: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice
+
+
 class GuardianshipEnded(AccountEvent):
     """A clerk has ended a guardianship. The owner of this account is the ward, or was one of the ward's guardians."""
 

@@ -10,11 +10,11 @@ from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
 from onehall.contracts.envelope import Envelope
-from onehall.contracts.events import CompanyChanged
+from onehall.contracts.events import CompanyChanged, WardCasesHeld
 from services.cases.core.base import rpc_in_transaction
 from services.cases.core.duplicate_claims.service import DuplicateClaimEntrypoints
 from services.cases.core.external_references.commands import add_reference
-from services.cases.core.handling import assignable_officers, staff_departure
+from services.cases.core.handling import assignable_officers, staff_departure, ward_holds
 from services.cases.core.holdings.service import HoldingEntrypoints
 from services.cases.core.key_entrypoints import KeyEntrypoints
 from services.cases.core.parties import company_copies, stated_company
@@ -39,6 +39,11 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
             return False
         with self.database.transaction() as session:
             return staff_departure.release_moved(self.within(session))
+
+    @on_event("ward.cases-held", at_once=True)
+    def on_ward_cases_held(self, session: Session, envelope: Envelope) -> None:
+        assert isinstance(envelope.data, WardCasesHeld)  # noqa: S101 - on_event hands out by type
+        ward_holds.hold_cases(session, envelope.data)
 
     @on_event("company.changed", at_once=True)
     def on_company_changed(self, session: Session, envelope: Envelope) -> None:

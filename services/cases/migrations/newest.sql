@@ -481,6 +481,7 @@ CREATE TABLE cases (
     promised_extension integer DEFAULT 0 NOT NULL,
     statutory_extension integer DEFAULT 0 NOT NULL,
     is_by_representative boolean DEFAULT false NOT NULL,
+    held_until date,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1767,7 +1768,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0166');
+INSERT INTO alembic_version VALUES ('0167');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -469,6 +469,8 @@ CREATE TABLE mandates (
     confirmed_by text,
     client text,
     proof text,
+    countersigned_by text,
+    rests_since timestamp with time zone,
     CONSTRAINT mandates_check CHECK ((agent <> principal)),
     CONSTRAINT mandates_kind_check CHECK ((kind = ANY (ARRAY['authorisation'::text, 'guardianship'::text]))),
     CONSTRAINT mandates_scope CHECK ((((item IS NULL) AND (number IS NULL) AND (confirmed_by IS NOT NULL)) OR ((kind = 'authorisation'::text) AND ((item IS NULL) <> (number IS NULL)) AND (confirmed_by IS NULL))))
@@ -881,7 +883,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0063');
+INSERT INTO alembic_version VALUES ('0064');
 
 INSERT INTO history VALUES (0);
 
@@ -1183,6 +1185,8 @@ CREATE UNIQUE INDEX company_members_once ON company_members USING btree (company
 CREATE UNIQUE INDEX company_members_one_representative ON company_members USING btree (company) WHERE ((role = 'representative'::text) AND (ended_at IS NULL));
 
 CREATE UNIQUE INDEX endpoints_address ON endpoints USING btree (channel, address_hash);
+
+CREATE INDEX guardianships_waiting ON mandates USING btree (created_at, id) WHERE ((kind = 'guardianship'::text) AND (accepted_at IS NULL) AND (ended_at IS NULL));
 
 CREATE INDEX ix_assurance_changes_subject ON assurance_changes USING btree (subject);
 

@@ -258,6 +258,8 @@ OF_ACCOUNTS: Final = _by_name(
     Kind("account.renamed", ACTION, Audience.PERSON, pages.ACCOUNT, fields.LINK, Reference.NOTHING),
     Kind("account.guardian-added", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
     Kind("account.co-guardian-added", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
+    Kind("account.guardianship-waiting", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
+    Kind("account.guardianship-countersigned", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
     Kind("account.guardianship-ended", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
 )
 

@@ -139,6 +139,8 @@ short-subjects:
   account.look-answered: Report answered
   account.guardian-added: Guardian recorded
   account.co-guardian-added: New guardian added
+  account.guardianship-waiting: Guardianship to confirm
+  account.guardianship-countersigned: Guardianship confirmed
   account.guardianship-ended: Guardianship ended
   account.renamed: Name was changed
   record.read-at-counter: Record looked up
@@ -1207,6 +1209,16 @@ events:
       A service hall has recorded another guardian for somebody in your care. You remain a guardian. Messages about that person's applications may now go to the new guardian.
 
       If you did not expect this, take your identity card to a service hall. The clerk can tell you who it is, and correct a mistake.
+  account.guardianship-waiting:
+    subject: "A guardianship needs a second clerk's confirmation"
+    body: |
+      You are recorded as somebody's guardian, or somebody as yours. Until a second clerk confirms this record, the guardian cannot use it to act or to see anything. The page "Acting for others" shows who it is.
+
+      If you are the guardian, take the original proof of guardianship to any service hall. If the record is wrong, take your identity document to a service hall, and the clerk will end it.
+  account.guardianship-countersigned:
+    subject: "Your guardianship was confirmed"
+    body: |
+      A second clerk has confirmed that you are a guardian. You can now act for the person in your care, on the page "Acting for others". Check whether one of their applications needs an answer.
   account.guardianship-ended:
     subject: "The record of a guardian was ended"
     body: |

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from services.identity.authentication.counter_presence.commands import make_proof
+from services.identity.authentication.counter_presence.commands import make_proof, prove_by_id_number
 from services.identity.authentication.counter_presence.domain import CODE
 from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import Particulars
+from services.identity.delegation.mandates.counter_guardianships import record_guardianship_by_card
 from services.identity.people.persons import assurance_levels
 
 
@@ -29,3 +30,11 @@ def save_unverified_id_number(driver, account, number):
     register."""
     with driver.database.transaction() as session:
         store.save(session, driver.vault, account.subject, Particulars(id_number=number))
+
+
+def record_guardian(driver, clerk, guardian_number, ward_number, ward_name, **entered):
+    """Read the guardian's card and record the guardianship, as a counter's own software does."""
+    prove_by_id_number(driver.as_call(clerk), guardian_number)
+    entry = {"ward_id_number": ward_number, "ward_name": ward_name, "proof": "court-decision"}
+    entry |= {"ward_birth_date": "", "guardian_birth_date": "", "until": ""}
+    return record_guardianship_by_card(driver.as_call(clerk), guardian_number, entry | entered)

@@ -37,7 +37,7 @@ def pass_time(
             if case.reach == undelivered_request_hold.PENDING
             else case
         )
-        if undelivered_request_hold.is_held(held):
+        if undelivered_request_hold.is_held(held) or _has_guardianship_rested(case, now):
             return deadlines_moved(
                 case, replace(held, **undelivered_request_hold.restarted(case, calendar, rules, now)), now
             )
@@ -95,6 +95,12 @@ def release(case: Case, now: datetime, procedure: Procedure) -> Change:
     """Return the change that releases a case whose assignee can no longer work on it."""
     procedure = procedure.at(case.department)
     return change_of(ACTIONS["release"], ActionContext(case, SYSTEM, now, None, NO_DETAILS, procedure, WEEKDAYS, RULES))
+
+
+def _has_guardianship_rested(case: Case, now: datetime) -> bool:
+    """Return whether the applicant's guardian could not act during a part of the time for the answer."""
+    began = case.answer_from or day_of(case.asked_at or now)
+    return case.held_until is not None and began <= case.held_until
 
 
 def _next_stage(case: Case, reached: int, rules: Rules, now: datetime) -> Change:

@@ -32,6 +32,7 @@ class Case:
 
     `reach` says whether the request has reached the applicant (`undelivered_request_hold`). It is None if a message
     has, and until something else is known. `call_task` is about the latest question or decision (`call_tasks`).
+    `held_until` is the last day on which the applicant's guardian cannot act, because the guardianship rests.
 
     `partner` is the organisation that has filed the case for the applicant, if one has. It gets the case's events,
     except those about ratings.
@@ -109,6 +110,7 @@ class Case:
     advisers: str | None = None
     appointment_on: date | None = None
     reach: str | None = None
+    held_until: date | None = None
     agents: str | None = None
     is_identified: bool = False
     is_by_representative: bool = False

@@ -8,7 +8,7 @@ from datetime import datetime
 from sqlalchemy import delete, exists, insert, or_, select
 
 from chassis.db.database import Session
-from services.identity.authentication.counter_presence.domain import AUTHORITY, CODE, Presence, Visit
+from services.identity.authentication.counter_presence.domain import AUTHORITY, CODE, ID_NUMBER, Presence, Visit
 from services.identity.authentication.counter_presence.tables import presences, visits
 
 _ROW = [presences.c[field.name] for field in fields(Presence)]
@@ -61,6 +61,15 @@ def has_given_code(session: Session, clerk: str, subject: str, now: datetime) ->
         visit.clerk == clerk, visit.subject == subject, visit.ends_at > now, visit.checks.contains([CODE])
     )
     return bool(session.execute(select(or_(proved, visits_now))).scalar_one())
+
+
+def has_shown_card(session: Session, clerk: str, subject: str, now: datetime) -> bool:
+    """Return whether this clerk has just read this person's own card, and has not used the proof yet."""
+    proof = presences.c
+    proved = exists().where(
+        proof.clerk == clerk, proof.subject == subject, proof.expires_at > now, proof.way == ID_NUMBER
+    )
+    return bool(session.execute(select(proved)).scalar_one())
 
 
 def find_visitor(session: Session, secret_hash: str, clerk: str, now: datetime) -> str | None:

@@ -68,10 +68,12 @@ _FIRST = Prepared(
         ORDER BY held.kind = 'guardianship' DESC, held.accepted_at DESC, held.id LIMIT 5)
         UNION ALL
         -- mandates that have ended, too: the history of a case still names their agents
-        (SELECT agent.subject, 'helps', agent.name, NULL, NULL, max(held.accepted_at)
+        (SELECT agent.subject, 'helps', agent.name, NULL, NULL, max(coalesce(held.accepted_at, held.created_at))
         FROM mandates AS held JOIN accounts AS agent ON agent.subject = held.agent
-        WHERE held.principal = :subject AND held.accepted_at IS NOT NULL AND agent.closed_at IS NULL
-        GROUP BY agent.subject ORDER BY max(held.accepted_at) DESC, agent.subject LIMIT 20)
+        WHERE held.principal = :subject AND (held.accepted_at IS NOT NULL OR held.rests_since IS NOT NULL)
+            AND agent.closed_at IS NULL
+        GROUP BY agent.subject
+        ORDER BY max(coalesce(held.accepted_at, held.created_at)) DESC, agent.subject LIMIT 20)
     ) AS shown
     UNION ALL
     (SELECT member.id::text, 'company', company.name, NULL, NULL, member.offered_at, json_build_object(

@@ -20,6 +20,7 @@ from services.identity.core.text_validation import is_text
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.mandates import domain, store
 from services.identity.delegation.mandates.domain import Mandate
+from services.identity.delegation.mandates.guardianships import end_mandate
 from services.identity.delegation.mandates.queries import view
 from services.identity.delegation.mandates.store import NamedMandate
 
@@ -88,7 +89,7 @@ def end(tx: Transaction, mandate_id: object) -> None:
     if mandate.kind == domain.GUARDIANSHIP and by == "principal":
         raise NotPermitted("end_guardianship")
     if mandate.ended_at is None:
-        store.end(tx.session, mandate.id, by, tx.now)
+        end_mandate(tx, mandate, by)
 
 
 def _require_not_too_many(session: Session, principal: str, now: datetime) -> None:

@@ -1,109 +1,134 @@
-"""Lists, records and ends guardianships during a visit at a counter.
+"""Lists, records and ends the guardianships of a person who is at the counter.
 
-The caller is the clerk, and `visit` is the secret of the visit. Recording is stricter than the released
-`confirm_guardianship`: the guardian's card was read, the ward is a minor, the names agree, and a proof is named.
+The caller is the clerk, who has read that person's card: on a page for the visit with the secret `visit`, and in the
+API for a proof of presence.
 
-Only guardians of minors are recorded here, because one clerk alone should not be able to give somebody control of an
-adult's account.
+One clerk alone must not give somebody control of an adult's account. So unless the ward is certainly a child, the
+record waits for a second clerk (`waiting_guardianships`).
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from datetime import date
-from typing import Final
+from dataclasses import dataclass, replace
+from datetime import date, datetime
 
 from chassis.domain.name_comparison import is_same_name
 from chassis.domain.responses.guardianships import (
     PROOFS,
+    PROOFS_FOR_ADULTS,
     CounterGuardianships,
     GuardianshipEntry,
     GuardianshipView,
     Obstacle,
     Proof,
+    RecordedGuardianship,
 )
 from chassis.util.timestamps import time_view
-from onehall.contracts import access, identity_documents, typed
+from onehall.contracts import access, typed
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, SessionEnded
-from onehall.contracts.events import GuardianshipEnded
 from services.identity.authentication.counter_presence import enumeration_limit
 from services.identity.authentication.counter_presence.domain import CLERK, ID_NUMBER, Visit, require_clerk
-from services.identity.authentication.counter_presence.store import find_visit
+from services.identity.authentication.counter_presence.store import find_visit, has_shown_card
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account
 from services.identity.core.audit_log.commands import record_access
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.core.encryption import hash_secret
 from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers import unclaimed_accounts
+from services.identity.core.identifiers.domain import require_document
 from services.identity.core.rate_limits.domain import COUNTER_ACCOUNT, HALL_ACCOUNTS
 from services.identity.core.rate_limits.limiter import enforce_rate_limit
 from services.identity.core.transaction import Call, Transaction
 from services.identity.delegation.mandates import domain, guardianships, store
 from services.identity.delegation.mandates.domain import Mandate
 
-_NOT_A_MINOR: Final = Fault(pointer="/ward_id_number", rule="maximumAge", value=domain.MAJORITY - 1)
-
 
 @dataclass(frozen=True, slots=True)
-class _Child:
+class _Ward:
     document: tuple[str, str]
     name: str
     born: date
     proof: Proof
+    ends_at: datetime
 
 
 def list_guardianships(tx: Transaction, visit: str) -> CounterGuardianships:
-    """Return the wards of the person who is being served, and their guardians. Of an adult's guardians, only the one
-    at the counter is listed, because an adult ward must not have the guardianship ended alone."""
+    """Return the wards of the person who is being served, and their guardians."""
     served = _require_visit(tx, visit)
     listed = CounterGuardianships(wards=[], guardians=[], obstacle=_find_obstacle(served))
     if listed["obstacle"]:
         return listed
-    is_minor = _is_minor(tx, served.subject)
     for named in store.list_guardianships(tx.session, served.subject, tx.now):
         if named.mandate.agent == served.subject:
             listed["wards"].append(_view(named.mandate, named.principal))
-        elif is_minor or named.mandate.proof or named.mandate.id == served.guardianship:
+        else:
             listed["guardians"].append(_view(named.mandate, named.agent or ""))
     return listed
 
 
-def record_guardianship(call: Call, visit: str, entry: GuardianshipEntry) -> None:
-    """Record the person at the counter as a child's guardian, until the child comes of age. A child without an account
-    gets one. Raise `InvalidInput`, `TooManyAttempts`, or the errors of `require_guardian`."""
+def record_guardianship(call: Call, visit: str, entry: GuardianshipEntry) -> RecordedGuardianship:
+    """Record the person of this visit as a guardian. Raise the errors of `require_guardian` and `_record`."""
     with call.transaction() as tx:
         guardian = require_guardian(tx, visit)
-        child = _read_child(tx, entry)
+    return _record(call, guardian, entry)
+
+
+def record_guardianship_by_card(call: Call, guardian_number: str, entry: GuardianshipEntry) -> RecordedGuardianship:
+    """Record a person as a guardian, whose card the clerk has just read. The error for any other number does not show
+    whether it has an account."""
+    require_clerk(call.actor)
+    document = require_document(guardian_number, "/guardian_id_number")
+    with call.transaction() as tx:
+        guardian = persons.find(tx.session, tx.keys.vault, *document)
+        if guardian is None or not has_shown_card(tx.session, tx.actor.subject, guardian, tx.now):
+            raise InvalidInput([Fault(pointer="/guardian_id_number", rule="presence", value=None)])
+    return _record(call, guardian, entry)
+
+
+def _record(call: Call, guardian: str, entry: GuardianshipEntry) -> RecordedGuardianship:
+    """A ward without an account gets one. Raise `InvalidInput` or `TooManyAttempts`."""
+    with call.transaction() as tx:
+        ward = _read_ward(tx, entry)
         _require_adult(tx, guardian, entry["guardian_birth_date"])
         enumeration_limit.count_unknown(tx)
-        ward = persons.find(tx.session, tx.keys.vault, *child.document) or _open_account(tx, child)
-        store.lock_account(tx.session, ward)
-        error = _match_account(tx, ward, guardian, child)
+        is_new = not unclaimed_accounts.find_accounts(tx.session, tx.keys.vault, [ward.document])
+        account = persons.find(tx.session, tx.keys.vault, *ward.document) or _open_account(tx, ward)
+        store.lock_account(tx.session, account)
+        error = _match_account(tx, account, guardian, ward)
         if error is None:
             enumeration_limit.refund_unknown(tx)
-            _save(tx, ward, guardian, child)
-            return
-        record_access(tx, DataAccess.by(tx.actor, ward, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
+            mandate = _find_same(tx, account, guardian, ward)
+            if mandate is None:
+                mandate = guardianships.add_guardian(tx, account, guardian, ward.ends_at, ward.proof)
+                mandate = _begin(tx, mandate, ward, is_new=is_new)
+            return RecordedGuardianship(
+                id=mandate.id, status=mandate.status(tx.now), ends_at=time_view(mandate.ends_at)
+            )
+        record_access(tx, DataAccess.by(tx.actor, account, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
     # raise the error after the transaction, because the count and the entry in the access log must be saved
     raise InvalidInput([error])
 
 
 def end_guardianship(tx: Transaction, visit: str, guardianship: str) -> None:
-    """End a guardianship that `list_guardianships` returns, and notify the ward and all guardians. The ward's visit is
-    enough, because a false guardian does not come back. Raise `NotFound`, or `NotPermitted` for the clerk's ward."""
-    mandate = store.load(tx.session, guardianship)
-    if mandate is not None:
-        store.lock_account(tx.session, mandate.principal)
+    """End a guardianship that `list_guardianships` returns. The ward's visit is enough, because a false guardian does
+    not come back. Raise `NotFound`, or `NotPermitted` for the clerk's ward."""
     listed = list_guardianships(tx, visit)
-    if mandate is None or mandate.id not in [view["id"] for view in listed["wards"] + listed["guardians"]]:
+    if guardianship not in [view["id"] for view in listed["wards"] + listed["guardians"]]:
         raise NotFound("mandate")
-    family = _list_family(tx, mandate.principal)
-    if tx.actor.subject in family:
-        raise NotPermitted("end_guardianship")
-    store.end(tx.session, mandate.id, CLERK, tx.now)
-    guardianships.log_change(tx, mandate.principal, "guardianship-ended")
-    for account in family:
-        guardianships.publish(tx, GuardianshipEnded(account))
+    guardianships.end_as_clerk(tx, guardianships.lock(tx, guardianship))
+
+
+def end_guardianship_without_visit(tx: Transaction, guardianship: str) -> None:
+    """End a guardianship that waits for a second clerk, or one whose ward or guardian has just shown their card. Raise
+    `NotFound` for any other, or `NotPermitted`."""
+    require_clerk(tx.actor)
+    mandate = guardianships.lock(tx, guardianship)
+    people = (mandate.principal, str(mandate.agent))
+    is_present = any(has_shown_card(tx.session, tx.actor.subject, person, tx.now) for person in people)
+    if not (mandate.is_waiting(tx.now) or is_present):
+        raise NotFound("mandate")
+    guardianships.end_as_clerk(tx, mandate)
 
 
 def require_guardian(tx: Transaction, visit: str) -> str:
@@ -130,24 +155,34 @@ def _find_obstacle(served: Visit) -> Obstacle | None:
     return None if is_own_card or served.guardianship else "card-not-read"
 
 
-def _read_child(tx: Transaction, entry: GuardianshipEntry) -> _Child:
+def _read_ward(tx: Transaction, entry: GuardianshipEntry) -> _Ward:
     errors: list[Fault] = []
     person = guardianships.identify("ward", entry["ward_id_number"], entry["ward_birth_date"], errors)
     if person and person.born > domain.local_day(tx.now):
         errors.append(Fault(pointer="/ward_birth_date", rule="formatMaximum", value=str(domain.local_day(tx.now))))
-    elif person and domain.is_adult(person.born, tx.now):
-        errors.append(_NOT_A_MINOR)
     name = guardianships.read_ward_name(entry["ward_name"], errors)
-    proof = next((proof for proof in PROOFS if proof == entry["proof"]), None)
-    if proof is None:
-        errors.append(Fault(pointer="/proof", rule="required", value=True))
+    allowed = PROOFS
+    if person and domain.is_adult(person.born, tx.now):
+        allowed = PROOFS_FOR_ADULTS
+        if not entry["until"]:
+            errors.append(Fault(pointer="/until", rule="required", value=True))
+    proof = guardianships.read_proof(entry["proof"], allowed, errors)
     if errors or person is None or name is None or proof is None:
         raise InvalidInput(errors)
-    return _Child(person.document, name, person.born, proof)
+    return _Ward(person.document, name, person.born, proof, _find_end(person.born, entry["until"], tx.now))
+
+
+def _find_end(born: date, until: str, now: datetime) -> datetime:
+    """The guardianship of a child never outlasts the childhood, because only one clerk has checked it."""
+    if domain.is_adult(born, now):
+        return domain.end_of(until, now)
+    if until:
+        return min(domain.majority(born), domain.end_of(until, now))
+    return domain.majority(born)
 
 
 def _require_adult(tx: Transaction, guardian: str, entered_birth_date: str) -> None:
-    born = _find_birth_date(tx, guardian)
+    born = guardianships.find_birth_date(tx, guardian)
     if born is None:
         day = typed.day(entered_birth_date)
         if day is None:
@@ -157,65 +192,57 @@ def _require_adult(tx: Transaction, guardian: str, entered_birth_date: str) -> N
         raise InvalidInput([Fault(pointer="/guardian_birth_date", rule="minimumAge", value=domain.MAJORITY)])
 
 
-def _is_minor(tx: Transaction, account: str) -> bool:
-    born = _find_birth_date(tx, account)
-    return born is not None and not domain.is_adult(born, tx.now)
-
-
-def _find_birth_date(tx: Transaction, account: str) -> date | None:
-    for document in persons.list_confirmed_documents(tx.session, tx.keys.vault, account):
-        if born := identity_documents.birth_date(*document):
-            return born
-    return None
-
-
-def _open_account(tx: Transaction, child: _Child) -> str:
+def _open_account(tx: Transaction, ward: _Ward) -> str:
     buckets = [tx.keys.limits.bucket(COUNTER_ACCOUNT, tx.actor.subject)]
     if tx.actor.counter is not None:
         buckets.append(tx.keys.limits.bucket(HALL_ACCOUNTS, tx.actor.counter))
     enforce_rate_limit(tx, buckets)
-    return guardianships.find_or_open_ward(tx, child.document, child.name)
+    return guardianships.find_or_open_ward(tx, ward.document, ward.name)
 
 
-def _match_account(tx: Transaction, ward: str, guardian: str, child: _Child) -> Fault | None:
-    """Return why the account cannot be this child's. A name that an undone entry has left behind is corrected."""
-    account = identity_store.get_account(tx.session, ward)
+def _match_account(tx: Transaction, subject: str, guardian: str, ward: _Ward) -> Fault | None:
+    """Return why the account cannot be this ward's. A name that an undone entry has left behind is corrected."""
+    account = identity_store.get_account(tx.session, subject)
     if account is None:
         return Fault(pointer="/ward_id_number", rule="locked", value=None)
-    if ward == guardian or tx.actor.subject in _list_family(tx, ward):
+    if subject == guardian or tx.actor.subject in guardianships.list_family(tx, subject):
         return Fault(pointer="/ward_id_number", rule="not", value="own")
     # otherwise an adult's passport and a false day of birth would open their account
-    if _find_birth_date(tx, ward) not in (None, child.born):
+    if guardianships.find_birth_date(tx, subject) not in (None, ward.born):
         return Fault(pointer="/ward_birth_date", rule="same", value="id_number")
-    if not is_same_name(account.name, child.name):
+    if not is_same_name(account.name, ward.name):
         if not _is_left_by_undone_entry(tx, account, guardian):
             return Fault(pointer="/ward_name", rule="same", value="id_number")
-        identity_store.set_name(tx.session, ward, child.name)
-        guardianships.log_change(tx, ward, "ward-renamed")
+        identity_store.set_name(tx.session, subject, ward.name)
+        guardianships.log_change(tx, subject, "ward-renamed")
     return None
 
 
 def _is_left_by_undone_entry(tx: Transaction, account: Account, guardian: str) -> bool:
     """Return whether the account was opened for this guardian's ward, and nobody else has ever had access to it."""
-    if not account.username.startswith(guardianships.WARD_PREFIX):
-        return False
-    if identity_store.get_hash(tx.session, account.subject) is not None:
+    if not guardianships.is_opened_for_ward(tx, account):
         return False
     history = [named.mandate for named in store.list_of(tx.session, account.subject)]
     return bool(history) and all(mandate.agent == guardian and mandate.ended_at for mandate in history)
 
 
-def _save(tx: Transaction, ward: str, guardian: str, child: _Child) -> None:
+def _find_same(tx: Transaction, account: str, guardian: str, ward: _Ward) -> Mandate | None:
     """A form that is sent twice is saved once."""
-    ends_at = domain.majority(child.born)
-    for named in store.list_guardianships(tx.session, ward, tx.now):
-        if (named.mandate.agent, named.mandate.ends_at, named.mandate.proof) == (guardian, ends_at, child.proof):
-            return
-    guardianships.add_guardian(tx, ward, guardian, ends_at, child.proof)
+    for mandate in guardianships.list_of_ward(tx, account):
+        if (mandate.agent, mandate.ends_at, mandate.proof) == (guardian, ward.ends_at, ward.proof):
+            return mandate
+    return None
 
 
-def _list_family(tx: Transaction, ward: str) -> list[str]:
-    return [ward, *store.list_guardians(tx.session, ward, tx.now)]
+def _begin(tx: Transaction, mandate: Mandate, ward: _Ward, *, is_new: bool) -> Mandate:
+    """Put a child's guardianship in force, and let any other wait. A day of birth that the clerk has only typed counts
+    for a new account, which has nothing to read yet."""
+    is_age_known = is_new or guardianships.find_birth_date(tx, mandate.principal) is not None
+    if is_age_known and not domain.is_adult(ward.born, tx.now):
+        guardianships.put_in_force(tx, mandate)
+        return replace(mandate, accepted_at=tx.now)
+    guardianships.announce_waiting(tx, mandate)
+    return mandate
 
 
 def _view(mandate: Mandate, name: str) -> GuardianshipView:
@@ -225,4 +252,5 @@ def _view(mandate: Mandate, name: str) -> GuardianshipView:
         proof=mandate.proof,
         created_at=time_view(mandate.created_at),
         ends_at=time_view(mandate.ends_at),
+        is_waiting=mandate.accepted_at is None,
     )

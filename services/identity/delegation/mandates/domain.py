@@ -20,6 +20,7 @@ AUTHORISATION: Final = "authorisation"
 GUARDIANSHIP: Final = "guardianship"
 
 LIVE: Final = "live"
+WAITING: Final = "waiting"
 ENDED: Final = "ended"
 
 MAX_LIFETIME: Final = timedelta(days=366)
@@ -51,6 +52,9 @@ class Mandate:
 
     `agent` is None if the principal named a person who has no account. `client` is the client with which the permission
     was given, or None if it was not recorded.
+
+    Nothing is in force without `accepted_at`. The agent accepts an authorisation. A guardianship is accepted when it is
+    recorded, or else by a second clerk (`countersigned_by`).
     """
 
     id: str
@@ -68,7 +72,9 @@ class Mandate:
     confirmed_by: str | None = None
     client: str | None = None
     proof: Proof | None = None
-    """Only the guardianship of a minor has one."""
+    countersigned_by: str | None = None
+    rests_since: datetime | None = None
+    """When a guardianship that was in force began to wait for a second clerk."""
 
     @property
     def details(self) -> dict[str, str] | None:
@@ -79,16 +85,24 @@ class Mandate:
         return {"type": MANDATE} | given if given else None
 
     def is_offered(self, now: datetime) -> bool:
-        is_open = self.accepted_at is None and self.ended_at is None
+        is_open = self.kind == AUTHORISATION and self.accepted_at is None and self.ended_at is None
         return is_open and now < min(self.ends_at, self.created_at + OFFER_LIFETIME)
 
     def is_live(self, now: datetime) -> bool:
         return self.accepted_at is not None and self.ended_at is None and now < self.ends_at
 
+    def is_waiting(self, now: datetime) -> bool:
+        """Return whether this is a guardianship that needs a second clerk."""
+        return self.kind == GUARDIANSHIP and self.accepted_at is None and self.ended_at is None and now < self.ends_at
+
     def status(self, now: datetime) -> str:
-        """Return the state of a permission to act for another person: `offered`, `live` (accepted and valid) or
-        `ended`."""
-        return LIVE if self.is_live(now) else "offered" if self.is_offered(now) else ENDED
+        if self.is_live(now):
+            return LIVE
+        if self.is_waiting(now):
+            return WAITING
+        if self.is_offered(now):
+            return "offered"
+        return ENDED
 
 
 def require_own(actor: Actor) -> str:

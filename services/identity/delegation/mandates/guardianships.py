@@ -1,4 +1,4 @@
-"""Confirms guardianships, opens the accounts of wards, and notifies those whom a new guardian concerns.
+"""Saves and ends guardianships that a clerk has checked, opens the accounts of wards, and notifies those concerned.
 
 These notifications are not security notices, because "this was not me" would lock the reader's password, and leave the
 guardian in place.
@@ -9,15 +9,23 @@ from __future__ import annotations
 import uuid
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from typing import Any, Final
+from typing import Final
 
-from chassis.domain.responses.guardianships import Proof
+from chassis.domain.responses.guardianships import PROOFS, Proof
 from chassis.messaging import outbox
 from onehall.contracts import access, identity_documents, typed
 from onehall.contracts.actors import SYSTEM
-from onehall.contracts.errors import Fault, InvalidInput, NotFound
-from onehall.contracts.events import AccountEvent, AccountRegistered, CoGuardianAdded, GuardianAdded
-from services.identity.authentication.counter_presence.domain import CLERK, require_clerk
+from onehall.contracts.errors import Fault, NotFound, NotPermitted
+from onehall.contracts.events import (
+    AccountEvent,
+    AccountRegistered,
+    CoGuardianAdded,
+    GuardianAdded,
+    GuardianshipEnded,
+    GuardianshipWaiting,
+    WardCasesHeld,
+)
+from services.identity.authentication.counter_presence.domain import CLERK
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import COUNTER, IN_PERSON
@@ -33,23 +41,7 @@ from services.identity.delegation.mandates.domain import Mandate
 
 WARD_PREFIX: Final = "ward-"
 """The user name of an account that was opened for a ward begins with this."""
-
-
-@dataclass(frozen=True, slots=True)
-class Guardianship:
-    """What a clerk enters to confirm a guardianship, after seeing the documents of both people. The ward is the person
-    who has the guardian. If the ward is an adult, `until` is needed.
-
-    The numbers can be from any identity document. If a number does not contain the day of birth, the day must be
-    entered, too.
-    """
-
-    ward_id_number: object
-    ward_name: object
-    guardian_id_number: object
-    until: object = None
-    ward_birth_date: object = None
-    guardian_birth_date: object = None
+_RENEWED: Final = "renewed"
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,36 +52,8 @@ class IdentifiedPerson:
     born: date
 
 
-def confirm_guardianship(tx: Transaction, seen: Guardianship) -> dict[str, Any]:
-    """Confirm a guardianship, as a clerk at a hall. If the ward has no account, one is created, but nobody can sign in
-    to it.
-
-    The guardianship of a child ends when the child comes of age. Raise `NotPermitted` or `InvalidInput`. Raise
-    `NotFound` if no account has confirmed the guardian's identity document, or if the clerk is the guardian or the
-    ward.
-    """
-    session, actor, now = tx.session, tx.actor, tx.now
-    require_clerk(actor)
-    its_ward, its_guardian, name = _checked(seen)
-    guardian = persons.find(session, tx.keys.vault, *its_guardian.document)
-    if guardian is None or guardian == actor.subject:
-        raise NotFound("person")
-    if not domain.is_adult(its_guardian.born, now):
-        raise InvalidInput([Fault(pointer="/guardian_id_number", rule="minimumAge", value=domain.MAJORITY)])
-    ends_at = _end_of(its_ward.born, seen.until, now)
-    ward = find_or_open_ward(tx, its_ward.document, name)
-    if ward == actor.subject:
-        raise NotFound("person")
-    mandate = add_guardian(tx, ward, guardian, ends_at)
-    return {"id": mandate.id, "ends_at": mandate.ends_at.isoformat()}
-
-
-def add_guardian(tx: Transaction, ward: str, guardian: str, ends_at: datetime, proof: Proof | None = None) -> Mandate:
-    """Save a guardianship that the calling clerk has checked. It replaces an earlier one of the same two people."""
-    session, actor, now = tx.session, tx.actor, tx.now
-    store.lock_account(session, ward)
-    earlier_guardians = store.list_guardians(session, ward, now)
-    store.end_guardianships(session, ward, guardian, "renewed", now)
+def add_guardian(tx: Transaction, ward: str, guardian: str, ends_at: datetime, proof: Proof) -> Mandate:
+    """Save a guardianship that is not in force yet. The ward's account must be locked."""
     mandate = Mandate(
         id=str(uuid.uuid4()),
         kind=domain.GUARDIANSHIP,
@@ -98,20 +62,114 @@ def add_guardian(tx: Transaction, ward: str, guardian: str, ends_at: datetime, p
         named=None,
         item=None,
         number=None,
-        created_at=now,
+        created_at=tx.now,
         ends_at=ends_at,
-        accepted_at=now,
-        confirmed_by=actor.subject,
-        client=actor.client,
+        confirmed_by=tx.actor.subject,
+        client=tx.actor.client,
         proof=proof,
     )
-    store.add(session, mandate)
+    for earlier in list_of_ward(tx, ward):
+        # a live or resting one stays until this one is in force
+        if earlier.agent == guardian and earlier.is_waiting(tx.now) and earlier.rests_since is None:
+            store.end(tx.session, earlier.id, _RENEWED, tx.now)
+    store.add(tx.session, mandate)
     log_change(tx, ward)
-    if guardian not in earlier_guardians:
+    return mandate
+
+
+def put_in_force(tx: Transaction, mandate: Mandate) -> None:
+    """Let the guardian act from now on. This replaces other guardianships of the same two people."""
+    ward = mandate.principal
+    earlier_guardians = store.list_guardians(tx.session, ward, tx.now)
+    store.accept(tx.session, mandate.id, tx.now)
+    for earlier in list_of_ward(tx, ward):
+        if earlier.agent == mandate.agent and earlier.id != mandate.id:
+            end_mandate(tx, earlier, _RENEWED)
+    if mandate.agent not in earlier_guardians:
         publish(tx, GuardianAdded(ward))
         for other in earlier_guardians:
             publish(tx, CoGuardianAdded(other))
+
+
+def announce_waiting(tx: Transaction, mandate: Mandate) -> None:
+    for account in (mandate.principal, str(mandate.agent)):
+        publish(tx, GuardianshipWaiting(account))
+
+
+def end_as_clerk(tx: Transaction, mandate: Mandate) -> None:
+    """End a guardianship, and notify the ward and all guardians. Raise `NotPermitted` for the clerk's own ward."""
+    family = list_family(tx, mandate.principal)
+    if tx.actor.subject in family:
+        raise NotPermitted("end_guardianship")
+    end_mandate(tx, mandate, CLERK)
+    log_change(tx, mandate.principal, "guardianship-ended")
+    for account in family:
+        publish(tx, GuardianshipEnded(account))
+
+
+def end_mandate(tx: Transaction, mandate: Mandate, by: str) -> None:
+    store.end(tx.session, mandate.id, by, tx.now)
+    if mandate.rests_since is not None:
+        announce_hold(tx, mandate.principal)
+
+
+def announce_hold(tx: Transaction, ward: str) -> None:
+    """Tell `cases` until when a guardianship of this ward rests. If none does any longer, that is today."""
+    last_day = domain.local_day(tx.now)
+    for mandate in list_of_ward(tx, ward):
+        if mandate.rests_since is not None:
+            last_day = max(last_day, domain.local_day(mandate.ends_at))
+    held = WardCasesHeld(notice=str(uuid.uuid4()), account=ward, until=last_day.isoformat())
+    outbox.add(tx.session, held, sequence=1, actor=SYSTEM)
+
+
+def lock(tx: Transaction, guardianship: str) -> Mandate:
+    """Return a live or waiting guardianship, and lock the ward's account. Raise `NotFound`."""
+    mandate = store.load(tx.session, guardianship)
+    if mandate is None or mandate.kind != domain.GUARDIANSHIP:
+        raise NotFound("mandate")
+    store.lock_account(tx.session, mandate.principal)
+    mandate = store.load(tx.session, guardianship, lock=True)
+    if mandate is None or mandate.status(tx.now) == domain.ENDED:
+        raise NotFound("mandate")
     return mandate
+
+
+def list_of_ward(tx: Transaction, ward: str) -> list[Mandate]:
+    """Return the ward's live and waiting guardianships."""
+    found = store.list_guardianships(tx.session, ward, tx.now)
+    return [named.mandate for named in found if named.mandate.principal == ward]
+
+
+def list_family(tx: Transaction, ward: str) -> list[str]:
+    """Return the ward, and all guardians including those who wait. These are sorted, so that callers lock their
+    accounts in the same order."""
+    guardians = {str(mandate.agent) for mandate in list_of_ward(tx, ward)}
+    return [ward, *sorted(guardians)]
+
+
+def find_birth_date(tx: Transaction, account: str) -> date | None:
+    """Return the day of birth, if the number of a confirmed document contains it."""
+    for document in persons.list_confirmed_documents(tx.session, tx.keys.vault, account):
+        if born := identity_documents.birth_date(*document):
+            return born
+    return None
+
+
+def is_opened_for_ward(tx: Transaction, account: Account) -> bool:
+    """Return whether the account was opened with a guardianship, and its owner has never had a way to sign in."""
+    return account.username.startswith(WARD_PREFIX) and identity_store.get_hash(tx.session, account.subject) is None
+
+
+def read_proof(entered: str, allowed: tuple[Proof, ...], errors: list[Fault]) -> Proof | None:
+    for proof in allowed:
+        if proof == entered:
+            return proof
+    if entered in PROOFS:
+        errors.append(Fault(pointer="/proof", rule="enum", value=list(allowed)))
+    else:
+        errors.append(Fault(pointer="/proof", rule="required", value=True))
+    return None
 
 
 def publish(tx: Transaction, event: AccountEvent) -> None:
@@ -121,20 +179,6 @@ def publish(tx: Transaction, event: AccountEvent) -> None:
 def log_change(tx: Transaction, ward: str, detail: str | None = None) -> None:
     data_access = DataAccess.by(tx.actor, ward, access.MANDATE, role=CLERK, purpose=access.COUNTER)
     record_action(tx, replace(data_access, detail=detail))
-
-
-def _checked(seen: Guardianship) -> tuple[IdentifiedPerson, IdentifiedPerson, str | None]:
-    """Check what the clerk has entered about a guardianship, and return the ward, the guardian, and the ward's name.
-    Raise `InvalidInput` with everything that is wrong."""
-    errors: list[Fault] = []
-    ward = identify("ward", seen.ward_id_number, seen.ward_birth_date, errors)
-    guardian = identify("guardian", seen.guardian_id_number, seen.guardian_birth_date, errors)
-    name = read_ward_name(seen.ward_name, errors)
-    if ward and guardian and ward.document == guardian.document:
-        errors.append(Fault(pointer="/guardian_id_number", rule="not", value="the ward"))
-    if errors or ward is None or guardian is None:
-        raise InvalidInput(errors)
-    return ward, guardian, name
 
 
 def read_ward_name(entered: object, errors: list[Fault]) -> str | None:
@@ -163,22 +207,13 @@ def identify(who: str, number: object, entered: object, errors: list[Fault]) -> 
     return IdentifiedPerson(document, born)
 
 
-def _end_of(born: date, until: object, now: datetime) -> datetime:
-    of_age = domain.majority(born)
-    if of_age <= now:
-        return domain.end_of(until, now)
-    return of_age if until is None else min(of_age, domain.end_of(until, now))
-
-
-def find_or_open_ward(tx: Transaction, document: tuple[str, str], name: str | None) -> str:
+def find_or_open_ward(tx: Transaction, document: tuple[str, str], name: str) -> str:
     """Return the account of the person who has the guardian, by their identity document. If there is none, create one.
     It has no password, so nobody can sign in to it."""
     session, vault, now = tx.session, tx.keys.vault, tx.now
     known = persons.find(session, vault, *document)
     if known is not None:
         return known
-    if name is None:
-        raise InvalidInput([Fault(pointer="/ward_name", rule="required", value=True)])
     account = Account(
         subject=str(uuid.uuid4()), username=f"{WARD_PREFIX}{uuid.uuid4().hex[:16]}", name=name, assurance=IN_PERSON
     )

@@ -21,7 +21,7 @@ def list_mandates(tx: Transaction) -> dict[str, Any]:
     received = [
         named
         for named in found
-        if named.mandate.agent == subject and (named.mandate.accepted_at or named.mandate.is_offered(now))
+        if named.mandate.agent == subject and (_has_agent_agreed(named.mandate) or named.mandate.is_offered(now))
     ]
     given = [named for named in found if named.mandate.principal == subject]
     return {
@@ -37,7 +37,7 @@ def view(named: NamedMandate, subject: str, now: datetime) -> dict[str, Any]:
     """
     mandate = named.mandate
     is_given = mandate.principal == subject
-    agent = named.agent if mandate.accepted_at else mandate.named
+    agent = named.agent if _has_agent_agreed(mandate) else mandate.named
     return {
         "id": mandate.id,
         "kind": mandate.kind,
@@ -49,3 +49,8 @@ def view(named: NamedMandate, subject: str, now: datetime) -> dict[str, Any]:
         "ends_at": time_view(mandate.ended_at or mandate.ends_at),
         "ended_by": mandate.ended_by,
     }
+
+
+def _has_agent_agreed(mandate: domain.Mandate) -> bool:
+    """A guardian has agreed by coming to the counter."""
+    return mandate.accepted_at is not None or mandate.kind == domain.GUARDIANSHIP

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from chassis.runtime.rpc import rpc
+from chassis.db.database import Session
+from chassis.db.job_scheduler import Due
+from chassis.runtime.timer import on_due
 from services.identity.core.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.delegation.mandates import commands as mandate_commands
-from services.identity.delegation.mandates import counter_guardianships, granted_via_apps, guardianships
+from services.identity.delegation.mandates import counter_guardianships, granted_via_apps, waiting_guardianships
 from services.identity.delegation.mandates import queries as mandate_queries
 
 
@@ -21,19 +21,12 @@ class MandateEntrypoints(IdentityBase):
     list_guardianships = rpc_in_transaction(counter_guardianships.list_guardianships)
     record_guardianship = rpc_with_call(counter_guardianships.record_guardianship)
     end_guardianship = rpc_in_transaction(counter_guardianships.end_guardianship)
+    record_guardianship_by_card = rpc_with_call(counter_guardianships.record_guardianship_by_card)
+    end_guardianship_without_visit = rpc_in_transaction(counter_guardianships.end_guardianship_without_visit)
+    list_waiting_guardianships = rpc_in_transaction(waiting_guardianships.list_waiting_guardianships)
+    get_waiting_guardianship = rpc_in_transaction(waiting_guardianships.get_waiting_guardianship)
+    countersign_guardianship = rpc_with_call(waiting_guardianships.countersign_guardianship)
 
-    @rpc
-    def confirm_guardianship(
-        self,
-        ward_id_number: str,
-        guardian_id_number: str,
-        ward_name: str | None = None,
-        until: str | None = None,
-        ward_birth_date: str | None = None,
-        guardian_birth_date: str | None = None,
-    ) -> dict[str, Any]:
-        seen = guardianships.Guardianship(
-            ward_id_number, ward_name, guardian_id_number, until, ward_birth_date, guardian_birth_date
-        )
-        with self._transaction() as tx:
-            return guardianships.confirm_guardianship(tx, seen)
+    @on_due(waiting_guardianships.REVIEW)
+    def on_guardianship_rests(self, session: Session, due: Due) -> None:
+        waiting_guardianships.review(self._call().within(session), due.key)

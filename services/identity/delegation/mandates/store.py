@@ -8,9 +8,10 @@ from dataclasses import asdict, dataclass, fields
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, Text, cast, func, insert, select, update
+from sqlalchemy import ColumnElement, Select, Text, cast, func, insert, select, tuple_, update
 
 from chassis.db.database import Session
+from chassis.domain.responses.guardianships import Proof
 from services.identity.core import tables as identity_tables
 from services.identity.delegation.mandates.domain import AUTHORISATION, GUARDIANSHIP, Mandate
 from services.identity.delegation.mandates.tables import mandates
@@ -30,6 +31,16 @@ class NamedMandate:
     agent: str | None
 
 
+@dataclass(frozen=True, slots=True)
+class Waiting:
+    """A guardianship that waits for a second clerk, with the names of the two people and of the first clerk."""
+
+    mandate: Mandate
+    ward: str
+    guardian: str
+    recorder: str
+
+
 def add(session: Session, mandate: Mandate) -> None:
     session.execute(insert(mandates).values(asdict(mandate)))
 
@@ -46,14 +57,47 @@ def load(session: Session, mandate_id: object, *, lock: bool = False) -> Mandate
 
 
 def load_guardianship(session: Session, mandate_id: object, now: datetime) -> Mandate | None:
-    """Return the guardianship with this id, unless it has ended."""
+    """Return the guardianship with this id, if it is in force."""
     mandate = load(session, mandate_id)
     return mandate if mandate and mandate.kind == GUARDIANSHIP and mandate.is_live(now) else None
 
 
 def list_guardianships(session: Session, subject: str, now: datetime) -> list[NamedMandate]:
-    """Return the live guardianships in which this person is the guardian or the ward."""
-    return list_of(session, subject, _is_live_guardianship(now))
+    """Return the live and the waiting guardianships in which this person is the guardian or the ward."""
+    return list_of(session, subject, _is_open_guardianship(now))
+
+
+def list_waiting(
+    session: Session, clerk: str, now: datetime, before: tuple[datetime, str] | None, limit: int
+) -> list[Waiting]:
+    """Return the guardianships that wait for a second clerk, the newest first, except the clerk's own."""
+    row = mandates.c
+    found = _select_waiting(clerk, now).order_by(row.created_at.desc(), row.id.desc()).limit(limit)
+    if before is not None:
+        found = found.where(tuple_(row.created_at, row.id) < before)
+    return [_read_waiting(waiting) for waiting in session.execute(found)]
+
+
+def load_waiting(session: Session, clerk: str, now: datetime, mandate_id: str) -> Waiting | None:
+    row = session.execute(_select_waiting(clerk, now).where(mandates.c.id == mandate_id)).first()
+    return _read_waiting(row) if row else None
+
+
+def _select_waiting(clerk: str, now: datetime) -> Select[Any]:
+    row = mandates.c
+    ward, guardian, recorder = (identity_tables.accounts.alias(name) for name in ("ward", "guardian", "recorder"))
+    return (
+        select(*_ROW, ward.c.name, guardian.c.name, func.coalesce(recorder.c.name, ""))
+        .join_from(mandates, ward, ward.c.subject == row.principal)
+        .join(guardian, guardian.c.subject == row.agent)
+        .outerjoin(recorder, recorder.c.subject == row.confirmed_by)
+        .where(_is_open_guardianship(now), row.accepted_at.is_(None), row.principal != clerk, row.agent != clerk)
+    )
+
+
+def _read_waiting(row: Any) -> Waiting:
+    *columns, ward, guardian, recorder = row
+    return Waiting(Mandate(*columns), ward, guardian, recorder)
 
 
 def list_of(session: Session, subject: str, *conditions: ColumnElement[bool]) -> list[NamedMandate]:
@@ -100,14 +144,20 @@ def list_guardians(session: Session, ward: str, now: datetime) -> list[str]:
 
 
 def _is_live_guardianship(now: datetime) -> ColumnElement[bool]:
+    return _is_open_guardianship(now) & mandates.c.accepted_at.is_not(None)
+
+
+def _is_open_guardianship(now: datetime) -> ColumnElement[bool]:
     row = mandates.c
     return (row.kind == GUARDIANSHIP) & row.ended_at.is_(None) & (row.ends_at > now)
 
 
 def select_principals(agent: str, now: datetime) -> Select[Any]:
-    """Select the people for whom this person may act now: wards first, then by the newest permission."""
+    """Select the people in whose cases this person has an interest: wards first, then by the newest permission. A
+    guardian has one while waiting for the second clerk, too."""
     row = mandates.c
-    live = (row.agent == agent, row.accepted_at.is_not(None), row.ended_at.is_(None), row.ends_at > now)
+    is_agreed = row.accepted_at.is_not(None) | (row.kind == GUARDIANSHIP)
+    live = (row.agent == agent, is_agreed, row.ended_at.is_(None), row.ends_at > now)
     found = select(row.principal).where(*live).group_by(row.principal).limit(_MAX_PRINCIPALS)
     is_ward, newest = func.bool_or(row.kind == GUARDIANSHIP), func.max(row.created_at)
     return found.order_by(is_ward.desc(), newest.desc(), row.principal)
@@ -122,6 +172,17 @@ def lock_account(session: Session, subject: str) -> None:
 
 def accept(session: Session, mandate_id: str, now: datetime) -> None:
     session.execute(update(mandates).where(mandates.c.id == mandate_id).values(accepted_at=now))
+
+
+def countersign(session: Session, mandate_id: str, clerk: str, proof: Proof) -> None:
+    signed = update(mandates).values(countersigned_by=clerk, proof=proof, rests_since=None)
+    session.execute(signed.where(mandates.c.id == mandate_id))
+
+
+def resume(session: Session, mandate: Mandate, ends_at: datetime) -> None:
+    """Put a resting guardianship back in force, as it was recorded."""
+    resumed = update(mandates).values(accepted_at=mandate.created_at, ends_at=ends_at, rests_since=None)
+    session.execute(resumed.where(mandates.c.id == mandate.id))
 
 
 def end(session: Session, mandate_id: str, by: str, now: datetime) -> None:
@@ -150,9 +211,5 @@ def move(session: Session, source: str, account: str) -> None:
     for own, other in ((row.principal, row.agent), (row.agent, row.principal)):
         theirs = (own == source, other.is_distinct_from(account))
         session.execute(update(mandates).where(*theirs).values({own: account}))
-
-
-def end_guardianships(session: Session, principal: str, agent: str, by: str, now: datetime) -> None:
-    """End the guardianships between these two people, because a new one replaces them."""
-    pair = (mandates.c.principal == principal, mandates.c.agent == agent, mandates.c.kind == GUARDIANSHIP)
-    session.execute(update(mandates).where(*pair, mandates.c.ended_at.is_(None)).values(ended_at=now, ended_by=by))
+    # otherwise the first clerk could be the second one, too
+    session.execute(update(mandates).where(row.confirmed_by == source).values(confirmed_by=account))

@@ -3,7 +3,7 @@ can see who could act for them, and until when."""
 
 from __future__ import annotations
 
-from sqlalchemy import Column, ForeignKey, Index, Table, Text
+from sqlalchemy import Column, ForeignKey, Index, Table, Text, text
 from sqlalchemy.dialects.postgresql import UUID
 
 from services.identity.core.tables import Moment, metadata
@@ -28,6 +28,14 @@ mandates = Table(
     # the client with which it was given. Null if a release up to 0.3 has saved it
     Column("client", Text),
     Column("proof", Text),  # the kind of document by which a clerk has recorded a guardian
+    Column("countersigned_by", Text),  # the second clerk of a guardianship
+    Column("rests_since", Moment),
+    Index(
+        "guardianships_waiting",
+        "created_at",
+        "id",
+        postgresql_where=text("kind = 'guardianship' AND accepted_at IS NULL AND ended_at IS NULL"),
+    ),
     Index("mandates_of_principal", "principal", "created_at"),
     Index("mandates_of_agent", "agent", "created_at"),
 )

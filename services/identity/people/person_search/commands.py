@@ -35,7 +35,7 @@ _HOLDERS_AND_WARDS: Final = sql(
     f"""
     SELECT holder.subject, ARRAY(
         SELECT ward.subject FROM mandates JOIN accounts AS ward ON ward.subject = mandates.principal
-        WHERE mandates.agent = holder.subject AND mandates.kind = :guardianship
+        WHERE mandates.agent = holder.subject AND mandates.kind = :guardianship AND mandates.accepted_at IS NOT NULL
             AND mandates.ended_at IS NULL AND mandates.ends_at > :now AND ward.closed_at IS NULL
         ORDER BY ward.subject
     ) AS wards

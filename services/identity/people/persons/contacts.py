@@ -32,7 +32,8 @@ _FIND = Prepared(
         EXISTS (SELECT FROM recently WHERE key = requested.look AND until > :now) AS is_noted,
         (
             SELECT agent FROM mandates WHERE principal = account.subject AND kind = 'guardianship'
-                AND ended_at IS NULL AND ends_at > :now ORDER BY created_at DESC, id LIMIT 1
+                AND accepted_at IS NOT NULL AND ended_at IS NULL AND ends_at > :now
+            ORDER BY created_at DESC, id LIMIT 1
         ) AS guardian
     FROM unnest(CAST(:subjects AS text[]), CAST(:looks AS bytea[])) AS requested (subject, look)
     JOIN accounts AS account ON account.subject = requested.subject AND account.closed_at IS NULL

@@ -9,13 +9,14 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import WardCasesHeld
 from services.cases.casework import case_file
 from services.cases.casework.applicant_contact import commands as contact_commands
 from services.cases.casework.applicant_questions.commands import answer_question, ask_applicant
 from services.cases.casework.progress import queries
 from services.cases.casework.reminders import commands as reminders
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.core.handling import deadline_timers
+from services.cases.core.handling import deadline_timers, ward_holds
 from services.cases.documents.results import commands as results
 from services.cases.documents.results.domain import REVOCATION_REASONS
 from services.cases.documents.results.issuance import RENEWAL
@@ -251,6 +252,24 @@ def test_a_case_does_not_lapse_until_the_call_is_recorded(hall, outcome, note):
     assert number not in hall.to_call(), "a reminder that fails changes nothing"
     assert hall.state_on(number, date(2026, 4, 15)) == (WAITS, date(2026, 4, 15))
     assert hall.state_on(number, date(2026, 4, 16)) == ("lapsed", None)
+
+
+def test_a_wards_case_does_not_lapse_until_the_guardian_has_had_the_whole_time(hall):
+    def hold(until):
+        with hall.database.transaction() as session:
+            ward_holds.hold_cases(session, WardCasesHeld("notice", hall.citizen.subject, until))
+
+    somebody_else = Hall(hall.database)
+    held, other = hall.file(), somebody_else.file()
+    for number in (held, other):
+        hall.act(number, "request_correction", details=CORRECTION)
+    hold("2026-12-31")
+    assert hall.state_on(other, date(2026, 3, 23)) == ("lapsed", None)
+    assert hall.state_on(held, date(2026, 3, 23)) == (WAITS, date(2026, 4, 6))
+    hold("2026-04-05")
+    hold("2026-12-31")
+    assert hall.state_on(held, date(2026, 4, 7)) == (WAITS, date(2026, 4, 21))
+    assert hall.state_on(held, date(2026, 4, 22)) == ("lapsed", None), "an event that comes late prolongs nothing"
 
 
 def test_a_late_delivery_restarts_the_deadline_and_a_timely_one_does_not(hall):

@@ -6,10 +6,10 @@ from secrets import randbelow
 from uuid import uuid4
 
 import pytest
-from sqlalchemy import insert, select, text
+from sqlalchemy import insert, select
 
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, TooManyAttempts
+from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded, TooManyAttempts
 from onehall.contracts.identity_documents import recognized
 from services.identity.authentication.counter_presence.commands import make_proof
 from services.identity.authentication.counter_presence.domain import MAX_UNKNOWN
@@ -19,78 +19,14 @@ from services.identity.delegation.mandate_requests.store import list_first
 from services.identity.delegation.mandates.counter_guardianships import (
     end_guardianship,
     list_guardianships,
-    record_guardianship,
 )
-from services.identity.delegation.mandates.guardianships import Guardianship, confirm_guardianship
 from services.identity.delegation.mandates.queries import list_mandates
 from services.identity.delegation.mandates.tables import mandates
-from services.identity.oauth.web_sessions.counter_visits import get_visit, open_visit, open_ward_visit
-from services.identity.people.persons.counter_registration import register_at_counter
+from services.identity.oauth.web_sessions.counter_visits import open_ward_visit
 from services.identity.people.persons.prefill_facts import get_known_facts
 from tests.support.checks.sql_counter import counting
-from tests.support.factories.id_numbers import new_id_number
-from tests.support.identity.oauth_driver import claims_of
+from tests.support.identity.guardianships import NAME, Counter
 from tests.support.identity.token_exchange import citizen, clerk  # noqa: F401 (fixtures)
-
-NAME = "孙小雨"
-
-
-class Counter:
-    """`mother` is the secret of her visit, and `child` the ID number of a child without an account."""
-
-    def __init__(self, driver, account):
-        self.driver = driver
-        self.clerk = Actor(account.subject, "hall", "hall", roles=("clerk",))
-        self.mothers_number = self.number(35)
-        self.mother = self.register(self.mothers_number, "孙丽华")
-        self.child = self.number(6)
-
-    def number(self, years):
-        return new_id_number((self.driver.now - timedelta(days=365.25 * years)).date())
-
-    def do(self, command, *arguments, actor=None):
-        with self.driver.database.transaction() as session:
-            return command(self.driver.tx(session, actor or self.clerk), *arguments)
-
-    def open(self, proof):
-        with self.driver.database.transaction() as session:
-            return open_visit(self.driver.provider(session), self.driver.token, proof["presence_token"])
-
-    def register(self, number, name):
-        return self.open(register_at_counter(self.driver.as_call(self.clerk), number, name))
-
-    def record(self, visit=None, actor=None, **changes):
-        entry = {"ward_id_number": self.child, "ward_name": NAME, "proof": "birth-certificate"}
-        entry |= {"ward_birth_date": "", "guardian_birth_date": ""}
-        record_guardianship(self.driver.as_call(actor or self.clerk), visit or self.mother, entry | changes)
-        return self.wards(visit)[0]["id"]
-
-    def refusal(self, visit=None, **changes):
-        with pytest.raises(InvalidInput) as refused:
-            self.record(visit, **changes)
-        assert self.wards(visit) == []
-        [error] = refused.value.faults
-        return f"{error['pointer']} {error['rule']}"
-
-    def wards(self, visit=None):
-        return self.do(list_guardianships, visit or self.mother)["wards"]
-
-    def actor(self, visit):
-        with self.driver.database.transaction() as session:
-            claims = claims_of(get_visit(self.driver.provider(session), visit)["access_token"])
-        return Actor.from_dict(
-            claims
-            | {"subject": claims["sub"], "client": "hall", "act": claims["act"]["sub"], "acr": int(claims["acr"])}
-        )
-
-    def account(self, number):
-        return self.do(lambda tx: persons.find(tx.session, tx.keys.vault, "id_number", number))
-
-    def notices(self, number):
-        statement = text("SELECT body::json->>'type' FROM outbox WHERE subject = :account ORDER BY sequence")
-        account = self.account(number)
-        events = self.do(lambda tx: tx.session.execute(statement, {"account": account}).scalars().all())
-        return [event.removeprefix("account.") for event in events if "guardian" in event]
 
 
 @pytest.fixture
@@ -139,8 +75,7 @@ def test_a_wrong_entry_changes_nothing(counter, changes, error):
     assert counter.account(counter.child) is None
 
 
-def test_the_ward_is_a_minor_and_the_guardian_an_adult(counter):
-    assert counter.refusal(ward_id_number=counter.number(18.01)) == "/ward_id_number maximumAge"
+def test_the_guardian_is_an_adult(counter):
     brother = counter.register(counter.number(17), "孙小海")
     assert counter.refusal(brother, guardian_birth_date="1980-01-01") == "/guardian_birth_date minimumAge"
     father = counter.register(new_passport(), "孙大海")
@@ -166,13 +101,6 @@ def test_the_name_must_be_that_of_an_existing_account_and_cannot_be_tried_out(co
         assert counter.refusal(ward_name="李四") == "/ward_name same"
     with pytest.raises(TooManyAttempts):
         counter.record()
-
-
-def test_the_released_request_compares_no_name_and_needs_no_proof(counter):
-    counter.register(counter.child, NAME)
-    counter.do(confirm_guardianship, Guardianship(counter.child, "李四", counter.mothers_number))
-    assert [(ward["name"], ward["proof"]) for ward in counter.wards()] == [(NAME, None)]
-    assert counter.notices(counter.child) == ["guardian-added"]
 
 
 @pytest.mark.attack("a stranger is recorded as a child's guardian")

@@ -14,11 +14,11 @@ from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.delegation.mandates import commands, domain, queries
 from services.identity.delegation.mandates.domain import TOKEN_TYPE
-from services.identity.delegation.mandates.guardianships import Guardianship, confirm_guardianship
 from services.identity.oauth.web_sessions.commands import save_web_session
 from services.identity.oauth.web_sessions.delegation import act_for
 from services.identity.people.persons import contacts
 from tests.support.factories.id_numbers import new_id_number
+from tests.support.identity.counter import record_guardian
 from tests.support.identity.oauth_driver import claims_of
 
 ITEM, NUMBER = "elderly-card", "202611240000000012"
@@ -297,10 +297,9 @@ def at_counter(driver, **changes):
     return as_person(driver.clerk, **{"client": "hall", "channel": "hall", "roles": ("clerk",)} | changes)
 
 
-def confirm(driver, ward_number, actor=None, name="A Child", until=None, guardian_number=None):
-    seen = Guardianship(ward_number, name, guardian_number or driver.guardian_number, until)
-    with driver.database.transaction() as session:
-        return confirm_guardianship(driver.tx(session, actor or at_counter(driver)), seen)
+def confirm(driver, ward_number, actor=None, until="", guardian_number=None):
+    guardian_number = guardian_number or driver.guardian_number
+    return record_guardian(driver, actor or at_counter(driver), guardian_number, ward_number, "A Child", until=until)
 
 
 def test_a_guardian_acts_for_a_child_in_everything_until_it_comes_of_age(people, guardian):
@@ -345,17 +344,19 @@ def test_a_guardian_gets_a_childs_notifications_until_the_guardianship_ends(peop
 
 def test_a_reconfirmed_guardianship_replaces_the_old_one(people, guardian):
     child = new_id_number(born(people, 5))
-    first, second = confirm(people, child), confirm(people, child)
+    first = confirm(people, child)
+    second = confirm(people, child, until=f"{people.now + timedelta(days=300):%Y-%m-%d}")
     refused(exchange(people, first))
     assert exchange(people, second).status == 200
 
 
 def test_a_grown_up_ward_needs_an_end_within_a_year(people, guardian):
     ward = new_id_number(born(people, 50))
-    for until in (None, f"{people.now + timedelta(days=400):%Y-%m-%d}"):
+    for until in ("", f"{people.now + timedelta(days=400):%Y-%m-%d}"):
         with pytest.raises(InvalidInput):
             confirm(people, ward, until=until)
-    confirm(people, ward, until=f"{people.now + timedelta(days=300):%Y-%m-%d}")
+    waiting = confirm(people, ward, until=f"{people.now + timedelta(days=300):%Y-%m-%d}")
+    refused(exchange(people, waiting))
 
 
 def test_the_guardian_ends_it_and_the_ward_does_not(people, guardian):
@@ -392,7 +393,7 @@ def as_clerk(account):
     [
         ("1", None, InvalidInput),
         (None, "110101", InvalidInput),
-        (None, "same", InvalidInput),
+        (None, "same", NotFound),
         (None, "unknown", NotFound),
     ],
     ids=["no ward", "no guardian", "oneself", "unknown guardian"],

@@ -20,7 +20,6 @@ from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
 from services.identity.core.identifiers import store as persons
-from services.identity.delegation.mandates import guardianships
 from services.identity.login import two_factor
 from services.identity.people.account_recovery import dispute_change
 from services.identity.people.account_recovery.store import find_person
@@ -36,7 +35,7 @@ from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.account_takeover import while_refused
 from tests.support.identity.citizens import new_phone
-from tests.support.identity.counter import join
+from tests.support.identity.counter import join, record_guardian
 from tests.support.identity.external_login import (
     LABEL,
     NAME,
@@ -187,8 +186,7 @@ def test_a_child_does_not_open_the_account_that_a_guardian_has(upstream, clerk):
     d = upstream.driver
     _, number = with_number(d)
     child = new_id_number((d.now - timedelta(days=4_000)).date())
-    with d.database.transaction() as session:
-        guardianships.confirm_guardianship(d.tx(session, clerk), guardianships.Guardianship(child, "王小雨", number))
+    record_guardian(d, clerk, number, child, "王小雨")
     arrival = upstream.come_back(upstream.person(document=("id_number", child), has_shown_face=True))["arrival"]
     assert upstream.why(arrival) == "counter"
 

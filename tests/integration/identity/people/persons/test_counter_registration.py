@@ -20,7 +20,6 @@ from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.rate_limits import store as limit_store
 from services.identity.core.rate_limits.domain import COUNTER_ACCOUNT
-from services.identity.delegation.mandates import guardianships
 from services.identity.delegation.mandates import store as mandate_store
 from services.identity.delegation.postal_addresses import commands as postal
 from services.identity.login import by_password
@@ -33,7 +32,7 @@ from services.identity.people.account_recovery.store import find_person
 from services.identity.people.persons import assurance_levels, counter_registration
 from services.identity.people.persons.registry_client import Outcome
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.identity.counter import join, save_unverified_id_number, show_card
+from tests.support.identity.counter import join, record_guardian, save_unverified_id_number, show_card
 from tests.support.identity.oauth_driver import race
 from tests.support.identity.registry_check import check_registry
 
@@ -261,13 +260,11 @@ def test_for_a_ward_the_guardian_signs_in(driver, clerk):
     ward = new_id_number((driver.now - timedelta(days=3_000)).date())
     with driver.database.transaction() as session:
         store.save(session, driver.vault, guardian.subject, Particulars(id_number=its_number), driver.now)
-        seen = guardianships.Guardianship(ward, "陈小雨", its_number)
-        guardianships.confirm_guardianship(driver.tx(session, clerk), seen)
+    recorded = record_guardian(driver, clerk, its_number, ward, "陈小雨")
     with pytest.raises(NotFound):
         assisted.begin_at_counter(driver.as_call(clerk), ward)
     with driver.database.transaction() as session:
-        subject = store.find(session, driver.vault, "id_number", ward)
-        mandate_store.end_guardianships(session, subject, guardian.subject, "agent", driver.now)
+        mandate_store.end(session, recorded["id"], "agent", driver.now)
     assert assisted.begin_at_counter(driver.as_call(clerk), ward)["code"], (
         "after the end of the guardianship, the person signs in alone"
     )
@@ -307,10 +304,7 @@ def test_what_was_done_at_the_counter_comes_to_the_account_that_the_person_made_
 
 def test_a_guardian_stays_one(driver, clerk, opened):
     account, ward = driver.register(), new_id_number((driver.now - timedelta(days=3_000)).date())
-    with driver.database.transaction() as session:
-        guardianships.confirm_guardianship(
-            driver.tx(session, clerk), guardianships.Guardianship(ward, "陈小雨", opened)
-        )
+    record_guardian(driver, clerk, opened, ward, "陈小雨")
     save_unverified_id_number(driver, account, opened)
     assert join(driver, clerk, account, opened)["joined"]
     with driver.database.transaction() as session:

@@ -16,14 +16,13 @@ from services.identity.core.assurance import CHECKED, REGISTRY
 from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.delegation.mandates import commands as mandates
-from services.identity.delegation.mandates import guardianships
 from services.identity.people.account_recovery.store import find_person
 from services.identity.people.person_search.commands import find_applicants
 from services.identity.people.person_search.listed_accounts import get_listed_accounts
 from services.identity.people.persons import assurance_levels, personal_data_export
 from services.identity.people.persons.registry_client import Outcome
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.identity.counter import give_code
+from tests.support.identity.counter import give_code, record_guardian
 from tests.support.identity.registry_check import check_registry
 
 CLERK = Actor("carla", "hall", "hall", roles=("clerk",))
@@ -134,21 +133,19 @@ def test_a_guardian_and_a_ward_without_id_numbers(driver):
     raise_at_counter(driver, guardian, passport)
     child = (driver.now - timedelta(days=3_000)).date().isoformat()
 
-    def confirm(**fields):
-        seen = guardianships.Guardianship(permit, "林小雨", passport, **fields)
-        with driver.database.transaction() as session:
-            return guardianships.confirm_guardianship(driver.tx(session, CLERK), seen)
+    clerk = replace(CLERK, subject=driver.register(roles=("clerk",)).subject)
 
-    with pytest.raises(InvalidInput) as refused:
-        confirm()
-    assert [(each["pointer"], each["rule"]) for each in refused.value.faults] == [
-        ("/ward_birth_date", "required"),
-        ("/guardian_birth_date", "required"),
-    ]
+    def confirm(**fields):
+        return record_guardian(driver, clerk, passport, permit, "林小雨", **fields)
+
+    for fields, missing in (({}, "/ward_birth_date"), ({"ward_birth_date": child}, "/guardian_birth_date")):
+        with pytest.raises(InvalidInput) as refused:
+            confirm(**fields)
+        assert [(each["pointer"], each["rule"]) for each in refused.value.faults] == [(missing, "required")]
     with pytest.raises(InvalidInput) as refused:
         confirm(ward_birth_date=child, guardian_birth_date=child)
     assert refused.value.faults[0]["rule"] == "minimumAge"
-    assert confirm(ward_birth_date=child, guardian_birth_date="1985年3月9日")["ends_at"] > driver.now.isoformat()
+    assert confirm(ward_birth_date=child, guardian_birth_date="1985年3月9日")["status"] == "live"
     with driver.database.transaction() as session:
         assert store.find(session, driver.vault, "taiwan_permit", permit) is not None, "the child has an account"
 

@@ -14,6 +14,7 @@ CHILD = {
     "proof": "birth-certificate",
     "created_at": "2026-11-01T02:03:04Z",
     "ends_at": "2038-05-01T16:00:00Z",
+    "is_waiting": False,
 }
 
 
@@ -33,6 +34,13 @@ def test_a_record_shows_its_proof_and_its_last_day() -> None:
         assert "Birth certificate ·" in page
         assert "valid until 1 May 2038" in page
         assert ("m-1/serve" in page) == (side == "wards")
+
+
+def test_a_waiting_record_offers_the_check_instead_of_acting() -> None:
+    _, gateway = serving(**{"identity.list_guardianships": NOBODY | {"wards": [CHILD | {"is_waiting": True}]}})
+    page = gateway.get(URL, headers=EN).text
+    assert 'href="/hall/guardianships/m-1"' in page
+    assert "m-1/serve" not in page
 
 
 def test_without_the_card_there_is_no_form() -> None:
