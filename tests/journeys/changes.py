@@ -85,7 +85,7 @@ class Merged(Change):
         person.is_verified = False
         journey.city.register(person)
         journey.city.check_phone_code(person)
-        card = {"username": person.username, "id_number": person.id_number}
+        card = {"username": person.username, "id_number": person.id_number, "name": person.name}
         journey.city.counter_api.send("/assurance", card)
         person.is_verified = True
         if journey.company:

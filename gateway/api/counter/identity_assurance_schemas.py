@@ -32,7 +32,7 @@ class CardSeen(Body):
             Field(
                 min_length=1,
                 max_length=100,
-                description="on the card. Needed if the person has not entered this document's number in their account",
+                description="on the card. Needed, and compared with the account's name",
             ),
         ]
         | None
@@ -40,7 +40,7 @@ class CardSeen(Body):
     rename: bool = Field(
         default=False,
         description="if the account has the document's number, or you serve its owner, `name` replaces a different"
-        " name, and the owner is notified. Without it, the name of such an account is not compared",
+        " name, and the owner is notified. Without it, a different name is refused",
     )
 
 

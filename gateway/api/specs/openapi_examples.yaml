@@ -66,7 +66,7 @@ requests:
   prove_presence: {id_number: *id_number}
   send_presence_code: {phone: "19900000001"}
   register_at_counter: {id_number: 11010519491231002X, name: 李桂芳}
-  raise_assurance: {username: citizen, id_number: *id_number}
+  raise_assurance: {username: citizen, id_number: *id_number, name: 陈小明}
   write_to_department: {kind: question, department: civil-affairs, text: &question 居住证可以请家人代领吗？}
   act_on_message: {action: answer, note: 可以。请代领人带上双方的身份证。}
   add_standard_text: &standard_text

@@ -22,7 +22,7 @@ def join(driver, clerk, account, number):
 
 
 def show_card(driver, clerk, account, number):
-    return assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, number)
+    return assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, number, None, account.name)
 
 
 def save_unverified_id_number(driver, account, number):

@@ -42,7 +42,6 @@ people who mistype, but too little to try out numbers or names."""
 RENAMED = "renamed-at-counter"
 
 _COUNTED = (None, Outcome.MATCH, Outcome.NO_MATCH)
-_NO_NAME = Fault(pointer="/name", rule="required", value=None)
 _NO_CODE = Fault(pointer="/username", rule="phoneCode", value=True)
 _OTHER_NAME = Fault(pointer="/name", rule="same", value="account")
 
@@ -180,7 +179,7 @@ def _confirm(tx: Transaction, subject: str, document: tuple[str, str]) -> bool:
 @dataclass(frozen=True, slots=True)
 class ShownDocument:
     """The identity document that a clerk has seen. `previous` is an earlier document that it replaces, or None. `name`
-    is the name on it, if the clerk has entered it. With `may_rename`, it replaces another name of the account."""
+    is the name on it. With `may_rename`, it replaces another name of the account."""
 
     document: tuple[str, str]
     previous: tuple[str, str] | None
@@ -195,8 +194,6 @@ def raise_at_counter(
     former: str | None = None,
     name: str | None = None,
     rename: bool = False,
-    # Version skew with 0.9: its gateway sends this argument. The code is always needed
-    needs_code: bool = True,
 ) -> dict[str, Any]:
     """Raise the account `named` to level of assurance 3, because a clerk has read the person's card. Return `{"name",
     "level", "joined", "renamed"}`. The name is masked.
@@ -208,11 +205,8 @@ def raise_at_counter(
     `former` is the number of the old one, because a renewed passport has a new number. `joined` is true if the person
     had another account that was opened at a counter. It was merged into this one.
 
-    `named` may be mistyped, and then it names a stranger. So an account that has confirmed no document must be the
-    person's for another reason, too (`_is_proved_owner`), or have the `name` on the card.
-
-    With `rename`, the `name` is required, and replaces another one if the account is proved to be theirs. Clients of
-    releases up to 0.7 do not send it, and the name of such an account is then not compared.
+    The account must have the `name` on the card. With `rename`, this name replaces another one, but only if the account
+    is proved to be the person's (`_is_proved_owner`): `named` may be mistyped, and then it names a stranger.
 
     Only a clerk at a hall may do this. Raise `NotPermitted` for others. Raise `InvalidInput` if a number is wrong or
     another account has confirmed it, or if the account may be a stranger's. Raise `NotFound` if there is no such
@@ -225,7 +219,7 @@ def raise_at_counter(
     document = require_document(id_number)
     previous = require_document(former, "/former") if former else None
     shown = ShownDocument(document, previous, typed.text(name or ""), may_rename=rename)
-    if rename and (errors := name_errors(shown.name)):
+    if errors := name_errors(shown.name):
         raise InvalidInput(errors)
     with call.transaction() as tx:
         enumeration_limit.count_unknown(tx)
@@ -254,12 +248,12 @@ def _raise_at_counter(tx: Transaction, named: str, shown: ShownDocument) -> dict
     is_joined = holder not in (None, account.subject) and account_merge.can_merge(
         tx, str(holder), account, shown.document
     )
-    is_proved = _is_proved_owner(tx, account, shown, entered)
     has_other_name = not is_same_name(shown.name, account.name)
-    is_renamed = shown.may_rename and has_other_name
+    is_renamed = has_other_name and shown.may_rename and _is_proved_owner(tx, account, shown, entered)
     # if another account keeps the document, say that instead, because the clerk then helps the person with that one
-    if has_other_name and not is_proved and (holder is None or (is_joined and is_renamed)):
-        return InvalidInput([_OTHER_NAME if shown.name else _NO_NAME])
+    is_taken = holder not in (None, account.subject) and not is_joined
+    if has_other_name and not is_renamed and not is_taken:
+        return InvalidInput([_OTHER_NAME])
     lacks_code = not _is_controlled_by_visitor(tx, account)
     if is_joined and lacks_code:
         return InvalidInput([_NO_CODE])
@@ -293,8 +287,7 @@ def _is_proved_owner(tx: Transaction, account: Account, shown: ShownDocument, en
 
     Anybody can state a previous number. With another number and another name, the account would become a stranger's.
     """
-    has_number = shown.document in entered or (shown.previous in entered and not shown.may_rename)
-    return has_number or is_served(tx.session, tx.actor.subject, account.subject, tx.now)
+    return shown.document in entered or is_served(tx.session, tx.actor.subject, account.subject, tx.now)
 
 
 def _rename(tx: Transaction, account: Account, name: str) -> Account:

@@ -602,15 +602,15 @@ def test_the_counter_accepts_the_entered_number_or_a_phone_code_as_proof_of_owne
     account, number = driver.register(), new_id_number()
     with driver.database.transaction() as session:
         store.save(session, driver.vault, account.subject, Particulars(id_number=number))
-    assert at_counter(driver, account, number, name="")["level"] == 2, "the number is confirmed without a name"
+    assert at_counter(driver, account, number, name="王小明", rename=True)["level"] == 2
 
     other, clerk = driver.register(), replace(CLERK, subject=driver.register(roles=("clerk",)).subject)
     with driver.database.transaction() as session:
         make_proof(driver.tx(session, clerk), other.subject, other.name, CODE)
     number = new_id_number()
     with pytest.raises(InvalidInput):
-        at_counter(driver, other, number, name="王小明")
-    assert at_counter(driver, other, number, clerk, name="王小明")["level"] == 3
+        at_counter(driver, other, number, name="王小明", rename=True)
+    assert at_counter(driver, other, number, clerk, name="王小明", rename=True)["level"] == 3
 
 
 @pytest.mark.attack("somebody registers with a victim's ID number, and waits for the victim to visit a counter")
@@ -636,11 +636,25 @@ def test_the_name_on_the_card_replaces_that_of_the_account_with_its_number(drive
     assert rename(driver, account, number, "王小明")
     assert not rename(driver, account, number, "王 小明")
     assert rename(driver, account, number, "王晓明"), "also once it is verified"
-    assert not at_counter(driver, account, number, name="李四")["renamed"], "released clients rename nobody"
     with pytest.raises(InvalidInput):
         rename(driver, account, number, " ")
     assert name_of(driver, account) == "王晓明"
     assert events_of(driver, account.subject).count("account.renamed") == 2
+
+
+@pytest.mark.parametrize("is_verified", [False, True])
+@pytest.mark.parametrize(("name", "rule"), [("", "required"), ("王小明", "same")])
+def test_the_name_is_compared_with_the_card_although_the_account_has_its_number(driver, name, rule, is_verified):
+    account, number = driver.register(), new_id_number()
+    clerk = replace(CLERK, subject=driver.register(roles=("clerk",)).subject)
+    with driver.database.transaction() as session:
+        confirmed_at = driver.now if is_verified else None
+        store.save(session, driver.vault, account.subject, Particulars(id_number=number), confirmed_at)
+    give_code(driver, clerk, account)
+    with pytest.raises(InvalidInput) as refused:
+        at_counter(driver, account, number, clerk, name=name)
+    assert [(each["pointer"], each["rule"]) for each in refused.value.faults] == [("/name", rule)]
+    assert level_of(driver, account)[0] == 1
 
 
 def test_an_account_without_the_number_is_renamed_only_after_a_phone_code(driver):

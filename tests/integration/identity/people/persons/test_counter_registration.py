@@ -29,7 +29,7 @@ from services.identity.people.access_disputes.commands import report_look
 from services.identity.people.access_disputes.queries import list_own
 from services.identity.people.account_recovery import assisted, password_reset
 from services.identity.people.account_recovery.store import find_person
-from services.identity.people.persons import assurance_levels, counter_registration
+from services.identity.people.persons import counter_registration
 from services.identity.people.persons.registry_client import Outcome
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.counter import join, record_guardian, save_unverified_id_number, show_card
@@ -270,12 +270,11 @@ def test_for_a_ward_the_guardian_signs_in(driver, clerk):
     )
 
 
-@pytest.mark.parametrize("options", [{}, {"needs_code": False}, {"needs_code": True}])
-def test_no_caller_merges_accounts_without_a_code(driver, clerk, opened, options):
+def test_no_caller_merges_accounts_without_a_code(driver, clerk, opened):
     account = driver.register()
     save_unverified_id_number(driver, account, opened)
     with pytest.raises(InvalidInput) as refused:
-        assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, opened, **options)
+        show_card(driver, clerk, account, opened)
     assert [fault["rule"] for fault in refused.value.faults] == ["phoneCode"]
     assert holder_of(driver, opened) != account.subject
 
