@@ -97,13 +97,16 @@ def announce_waiting(tx: Transaction, mandate: Mandate) -> None:
 
 
 def end_as_clerk(tx: Transaction, mandate: Mandate) -> None:
-    """End a guardianship, and notify the ward and all guardians. Raise `NotPermitted` for the clerk's own ward."""
-    family = list_family(tx, mandate.principal)
-    if tx.actor.subject in family:
+    """End a guardianship, and notify its two people and the guardians in force. Raise `NotPermitted` for the clerk's
+    own ward."""
+    ward = mandate.principal
+    if tx.actor.subject in list_family(tx, ward):
         raise NotPermitted("end_guardianship")
+    guardians = {str(mandate.agent), *store.list_guardians(tx.session, ward, tx.now)}
     end_mandate(tx, mandate, CLERK)
-    log_change(tx, mandate.principal, "guardianship-ended")
-    for account in family:
+    log_change(tx, ward, "guardianship-ended")
+    # sorted, so that all callers lock the accounts in the same order
+    for account in (ward, *sorted(guardians)):
         publish(tx, GuardianshipEnded(account))
 
 
@@ -142,10 +145,8 @@ def list_of_ward(tx: Transaction, ward: str) -> list[Mandate]:
 
 
 def list_family(tx: Transaction, ward: str) -> list[str]:
-    """Return the ward, and all guardians including those who wait. These are sorted, so that callers lock their
-    accounts in the same order."""
-    guardians = {str(mandate.agent) for mandate in list_of_ward(tx, ward)}
-    return [ward, *sorted(guardians)]
+    """Return the ward, and all guardians including those who wait."""
+    return [ward, *(str(mandate.agent) for mandate in list_of_ward(tx, ward))]
 
 
 def find_birth_date(tx: Transaction, account: str) -> date | None:

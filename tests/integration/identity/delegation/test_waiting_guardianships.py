@@ -213,6 +213,14 @@ def test_a_clerk_ends_a_waiting_one_from_the_list_and_a_live_one_with_a_card(hal
     assert hall.status(live) == "ended"
 
 
+def test_who_waits_learns_nothing_of_other_guardians(hall):
+    hall.record_adult()
+    brothers = hall.record_adult(hall.register(hall.number(50), "孙大海"))
+    hall.countersign(brothers, guardian_name="孙大海")
+    hall.do(end_guardianship, hall.adults_visit, brothers)
+    assert hall.notices(hall.mothers_number) == ["guardianship-waiting"]
+
+
 def test_the_adult_has_it_ended_at_a_counter(hall):
     guardianship = hall.record_adult()
     hall.countersign(guardianship)
