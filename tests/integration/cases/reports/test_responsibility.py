@@ -381,6 +381,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         allow_encrypted_forms(session)
         city = City(session)
         city.run("ALTER TABLE cases ADD for_whom bytea, ADD begun_from text, ADD is_by_representative boolean")
+        city.run("ALTER TABLE cases ADD held_until date")
         city.run("CREATE TABLE proof_seals (id uuid, sha256 text)")
         city.run("CREATE TABLE result_entries (number text, content bytea)")
         city.run("CREATE TABLE case_notices (id uuid, number text, sequence integer, content bytea, code_hash bytea)")
@@ -421,7 +422,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
             city.run("UPDATE outbox SET created_at = :at WHERE subject = :subject", at=at, subject=f"city-{edition}")
         city.run("ALTER TABLE case_history DROP responsible; DROP TABLE counting_position")
         city.run("ALTER TABLE cases DROP for_whom, DROP begun_from; DROP TABLE result_entries, case_notices, erasures")
-        city.run("DROP TABLE proof_seals; ALTER TABLE cases DROP is_by_representative")
+        city.run("DROP TABLE proof_seals; ALTER TABLE cases DROP is_by_representative, DROP held_until")
     migrate("cases")
     with old_database.transaction() as session:
         city.session = session
@@ -450,6 +451,7 @@ def test_the_upgrade_carries_over_only_cases_that_were_late_and_charges_whoever_
         allow_encrypted_forms(session)
         city = City(session)
         city.run("ALTER TABLE cases ADD is_by_representative boolean")
+        city.run("ALTER TABLE cases ADD held_until date")
         awaited, moved, transferred = (city.file(region=DISTRICT) for _ in range(3))
         city.add_entry(awaited, "case.provisionally-accepted")
         for number in (awaited, moved, transferred):
@@ -463,7 +465,7 @@ def test_the_upgrade_carries_over_only_cases_that_were_late_and_charges_whoever_
         city.run("UPDATE history SET dropped = 1")
         city.run("UPDATE figures_counted SET position = :position", position=city.position)
         city.run("ALTER TABLE case_history DROP responsible; DROP TABLE counting_position")
-        city.run("ALTER TABLE cases DROP is_by_representative")
+        city.run("ALTER TABLE cases DROP is_by_representative, DROP held_until")
     migrate("cases")
     with old_database.transaction() as session:
         city.session = session
