@@ -71,14 +71,11 @@ class Files:
         document: str,
         only: Collection[str] | None = None,
         key: str | None = None,
-        *,
-        is_from_page: bool = False,
     ) -> dict[str, Any]:
         """Receive and check the current file of a form. Raise `InvalidInput` at `/file` if the file is refused.
 
         `document` may accept more types of files than the page does. `only` then names the types that the page accepts.
         If the caller sends a file again with the same `key`, return the record of the one that has arrived.
-        `is_from_page` is explained at `Checker.check`.
 
         This makes two RPCs to `cases`. The first creates the file's record, and the second saves what has arrived and
         the result of the check.
@@ -94,7 +91,6 @@ class Files:
             if record["sha256"] not in (None, sent) and record["media_type"] not in _PICTURES:
                 raise IdempotencyKeyReused(key)
             return public(record)
-        record["is_from_page"] = is_from_page
         if only is not None:
             types = [each for each in list_types(record) if each in only]
             record |= {"types": types, "legacy_types": [], "takes_text": False}

@@ -52,9 +52,8 @@ class Checker:
         """Check and scan a file. Return the outcome for `cases`, or `None` if the file could not be checked.
 
         `file` needs the members `id`, `parts`, `extension`, `types` and `most_bytes`. With `is_printed`, it is a photo
-        that a certificate shows. With `is_from_page`, the file comes from a page, so a person can be asked for a larger
-        photo. If a new picture was made of the file, the outcome has the new `part` and its `length`. The bytes that
-        were sent are still in the store.
+        that a certificate shows. If a new picture was made of the file, the outcome has the new `part` and its
+        `length`. The bytes that were sent are still in the store.
         """
         parts = [(name, length) for name, length in file["parts"]]
         async with self._slots:
@@ -101,8 +100,7 @@ class Checker:
             max_bytes = file.get("most_bytes", MAX_BYTES)
             types = list_types(file)
             found = type_detection.inspect(reader, type_detection.valid_extension(extension), types, max_bytes)
-            # API clients could always send smaller photos, and go on doing so
-            if found and found["media_type"] in _PICTURES and file.get("is_printed") and file.get("is_from_page"):
+            if found and found["media_type"] in _PICTURES and file.get("is_printed"):
                 type_detection.require_side(reader, MIN_PHOTO_SIDE)
             return found
 

@@ -160,15 +160,9 @@ async def add_bytes(
 
 
 async def take_bytes(
-    services: Services,
-    actor: CasesActor,
-    files: FileService,
-    request: Request,
-    upload: str,
-    *,
-    is_from_page: bool = False,
+    services: Services, actor: CasesActor, files: FileService, request: Request, upload: str
 ) -> Response:
-    """Save and check the bytes of this request. `is_from_page` is explained at `Checker.check`."""
+    """Save and check the bytes of this request."""
     if request.headers.get("content-type") not in (BYTES, PLAIN_BYTES):
         raise HTTPException(415, headers={"Accept": BYTES})
     offset = require_length(request.headers.get("upload-offset"))
@@ -192,7 +186,7 @@ async def take_bytes(
         await in_thread(files.store.remove_part, file["id"], part)
         raise
     if saved["status"] == "received":
-        files.checker.check_soon(saved | {"is_from_page": is_from_page})
+        files.checker.check_soon(saved)
     return Response(status_code=204, headers={"Upload-Offset": str(saved["received"]), **_expires(saved)})
 
 

@@ -16,7 +16,7 @@ async def move(rpc: Rpc, store: FileStore, checker: Checker, actor: Actor, file_
     """Move a file to another document of its draft or case, without a new upload. A picture that is too large there is
     made smaller. Raise `FileRefused` if the file does not fit there: then it stays where it is."""
     file: dict[str, Any] = await rpc.by(actor).call(cases.get_attachment_for, file_id, document)
-    outcome = await checker.check(file | {"is_from_page": True})
+    outcome = await checker.check(file)
     if outcome is None:
         raise FileRefused("unscanned")
     if "fault" in outcome:

@@ -279,7 +279,7 @@ def require_same_opener(page: Page, form: FileForm) -> None:
 
 async def _save_upload(page: Page, form: FileForm, target: dict[str, str], document: str) -> dict[str, str]:
     try:
-        await page.state.files.take_form(page.request, form, page.actor, target, document, is_from_page=True)
+        await page.state.files.take_form(page.request, form, page.actor, target, document)
     except InvalidInput as error:
         return {"document": document, **refusal_result(error)}
     except (ActionNotAllowed, NotPermitted):

@@ -66,9 +66,7 @@ async def take_picture(page: ThisPage, document: str) -> Response:
         raise NotFound("document", document)
     actor = await _actor_of(page, ticket)
     try:
-        await page.state.files.take_form(
-            page.request, form, actor, ticket.target, document, PICTURES, is_from_page=True
-        )
+        await page.state.files.take_form(page.request, form, actor, ticket.target, document, PICTURES)
     except InvalidInput as error:
         return await _documents_fragment(
             page, ticket, actor, {document: describe_error(error.faults[0], page.translate)}, 422

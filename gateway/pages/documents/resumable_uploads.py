@@ -38,8 +38,7 @@ async def get_offset(page: ThisPage, upload: str, _: Tus) -> Response:
 
 @router.patch("/{upload:code}")
 async def add_bytes(page: ThisPage, upload: str, _: Tus) -> Response:
-    taken = (page.rpc, _actor_of(page), page.state.files, page.request, upload)
-    return await resumable_uploads.take_bytes(*taken, is_from_page=True)
+    return await resumable_uploads.take_bytes(page.rpc, _actor_of(page), page.state.files, page.request, upload)
 
 
 @router.delete("/{upload:code}")

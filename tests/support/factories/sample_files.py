@@ -15,7 +15,8 @@ MEGABYTE = 1024 * 1024
 PDF = b"%PDF-1.7\n1 0 obj << >> endobj\ntrailer << >>\n%%EOF\n"
 
 
-def picture(kind: str = "PNG", size: tuple[int, int] = (8, 8)) -> bytes:
+def picture(kind: str = "PNG", size: tuple[int, int] = (90, 120)) -> bytes:
+    """By default, it is just large enough for the photo on a certificate."""
     made = io.BytesIO()
     Image.new("1" if kind == "PNG" else "L", size).save(made, kind)
     return made.getvalue()
@@ -26,7 +27,7 @@ def photo() -> bytes:
     small, made = picture("JPEG"), io.BytesIO()
     exif = Image.Exif()
     exif[0x0112] = 6
-    Image.effect_noise((64, 48), 50).save(made, "JPEG", exif=exif.tobytes() + small)
+    Image.effect_noise((128, 96), 50).save(made, "JPEG", exif=exif.tobytes() + small)
     return made.getvalue()
 
 

@@ -29,7 +29,6 @@ from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import (
     blank_form_store,
-    chosen_photos,
     domain,
     joint_documents,
     result_file,
@@ -294,9 +293,7 @@ def require_document(tx: Transaction, upload_target: UploadTarget, code: object)
         # no correction is awaited, so the case has all its rows
         resolved = case_store.load_resolved(tx, upload_target.number, description)
         description = description | {"documents": conditional_documents.all_documents(resolved)}
-    documents = chosen_photos.fit_to_client(
-        tx, domain.uploadable(description, code), chosen_photos.list_in_item(tx, item)
-    )
+    documents = domain.uploadable(description, code)
     if upload_target.joint is not None:
         documents = _shared(tx, upload_target.joint, upload_target, documents, code)
     if upload_target.system is not None:
@@ -311,13 +308,10 @@ def _shared(
 ) -> dict[str, Document]:
     """Return the rules that suit all open parts, by the target's codes. `Document.code` is that of the joint case."""
     parts = [each.part for each in progress(joint_store.load_parts(tx.session, joint)) if each.is_open]
-    photos = chosen_photos.list_in_parts(tx, parts)
     if target.is_whole:
-        merged = domain.documents_of({"documents": joint_documents.merged_of(tx, joint, parts, [str(code)])})
-        return chosen_photos.fit_to_client(tx, merged, photos)
+        return domain.documents_of({"documents": joint_documents.merged_of(tx, joint, parts, [str(code)])})
     codes = next((part.documents for part in parts if part.item == target.item), {})
     shared = joint_documents.uploadable(tx, parts, joint_code(codes, str(code)))
-    shared = chosen_photos.fit_to_client(tx, shared, photos)
     return {each: shared[joint_code(codes, each)] for each in own if joint_code(codes, each) in shared}
 
 
@@ -343,11 +337,8 @@ def _documents_of(tx: Transaction, attachment: Attachment, item: tuple[str, int]
         return {attachment.document: domain.rules_of_step(attachment.document)}
     if attachment.joint is not None:
         parts = joint_store.load_parts(tx.session, attachment.joint)
-        documents = joint_documents.uploadable(tx, parts, attachment.document)
-        return chosen_photos.fit_to_client(tx, documents, chosen_photos.list_in_parts(tx, parts))
-    service = tx.item(*item)
-    documents = domain.uploadable(joint_documents.described(tx.catalogue, service), attachment.document)
-    return chosen_photos.fit_to_client(tx, documents, chosen_photos.list_in_item(tx, service))
+        return joint_documents.uploadable(tx, parts, attachment.document)
+    return domain.uploadable(joint_documents.described(tx.catalogue, tx.item(*item)), attachment.document)
 
 
 def _require_platform(actor: Actor) -> None:

@@ -161,6 +161,17 @@ def test_an_upload_is_resumed_where_it_stopped(hall):
 
 
 @pytest.mark.slow
+def test_the_api_refuses_a_too_small_photo_for_a_certificate(hall):
+    small, draft = picture("JPEG", (60, 80)), hall.begin()
+    assert hall.send(small, f"drafts/{draft}", "me.jpg", "photo").status_code == 422
+    url = hall.create(len(small), filename="me.jpg", document="photo", draft=draft).headers["location"]
+    hall.patch(url, 0, small)
+    hall.now += commands.CHECK_LEASE + timedelta(seconds=1)
+    hall.work()
+    assert hall.call("get_upload", url.rpartition("/")[2])["fault"] == "small-photo"
+
+
+@pytest.mark.slow
 def test_a_picture_in_another_format_is_converted_to_one_that_officers_can_open(hall):
     """Pictures in a form are converted at once, and those of a resumable upload after the check. The original is not
     stored."""

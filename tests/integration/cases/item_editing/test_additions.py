@@ -201,18 +201,18 @@ def list_upload_types(office, target, document, name):
     return office.call("begin_attachment", target, document, name, 1000)["types"]
 
 
-def test_a_client_still_uploads_a_pdf_for_the_chosen_photo_and_the_officer_asks_for_a_picture(office, lost_card):
-    draft = office.begin(lost_card, **office.become_citizen())
-    assert list_upload_types(office, {"draft": draft}, "m-0", "photo.png") == ["jpeg", "png"]
-
-    person = office.become_citizen("city-app")
-    draft = office.begin(lost_card, **person)
+@pytest.mark.parametrize("client", ["web", "city-app"])
+def test_the_chosen_photo_takes_only_pictures(office, lost_card, client):
+    draft = office.begin(lost_card, **office.become_citizen(client))
     upload = office.call("begin_attachment", {"draft": draft}, "m-0", "scan.pdf", 1000)
     received = office.call("receive_part", upload["id"], 0, f"{0:012}-{0:016}", 1000, True, None)
-    assert "pdf" in upload["types"]
-    assert "pdf" in received["types"]
-    office.call("delete_attachment", upload["id"])
-    office.upload({"draft": draft}, "m-0")
+    assert upload["types"] == received["types"] == ["jpeg", "png"]
+
+
+def test_a_stored_pdf_is_no_photo_and_the_officer_asks_for_a_picture(office, lost_card):
+    person = office.become_citizen("city-app")
+    draft = office.begin(lost_card, **person)
+    office.upload({"draft": draft}, "m-0", name="scan.pdf", media_type="application/pdf")
     number = office.call("submit_application", lost_card, person, draft)["number"]
 
     granted = {"licence_number": "C-2", "valid_until": "2099-12-31", "disability_kind": ["sight"]}
@@ -226,7 +226,7 @@ def test_a_client_still_uploads_a_pdf_for_the_chosen_photo_and_the_officer_asks_
     office.approve(number, granted, checked=True)
 
 
-def test_a_bundle_takes_a_clients_pdf_for_the_chosen_photo_of_its_part(office, lost_card, tmp_path):
+def test_a_bundle_takes_only_pictures_for_the_chosen_photo_of_its_part(office, lost_card, tmp_path):
     (tmp_path / "cards.yaml").write_text(
         "{code: cards, name: 补证一件事, summary: 补证, department: agriculture, region: '511602',"
         " parts: [{item: lost-card}, {item: jobless}]}",
@@ -236,10 +236,10 @@ def test_a_bundle_takes_a_clients_pdf_for_the_chosen_photo_of_its_part(office, l
     office.refresh()
     person = office.become_citizen("city-app")
     draft = office.begin("cards", **person)
-    assert "pdf" in list_upload_types(office, {"draft": draft}, "m-0", "scan.pdf")
+    assert list_upload_types(office, {"draft": draft}, "m-0", "scan.pdf") == ["jpeg", "png"]
     office.upload({"draft": draft}, "m-0")
     joint = office.call("submit_joint_application", "cards", person, draft)["number"]
-    assert "pdf" in list_upload_types(office, {"joint": joint}, "m-0", "again.pdf")
+    assert list_upload_types(office, {"joint": joint}, "m-0", "again.pdf") == ["jpeg", "png"]
 
 
 @pytest.mark.parametrize("sent", [{}, {"confirmed": []}, {"confirmed": [], "granted": {}}])

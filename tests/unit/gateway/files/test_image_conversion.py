@@ -108,13 +108,11 @@ def test_a_good_picture_stays_as_it_is(tmp_path: Path, kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", ["JPEG", "PNG", "WEBP"])
-def test_too_small_certificate_photo_is_rejected_only_on_pages(tmp_path: Path, kind: str) -> None:
-    """An API client gets no new rejection, since it may have nobody who could choose another photo."""
+def test_too_small_certificate_photo_is_rejected(tmp_path: Path, kind: str) -> None:
     small, enough = saved(photo((80, 140)), kind), saved(photo((102, 126)), kind)
-    assert check(tmp_path, small, is_printed=True, is_from_page=True)[0] == {"fault": "small-photo"}
-    for content, more in ((small, {"is_printed": True}), (small, {"is_from_page": True}), (enough, {})):
-        assert "fault" not in check(tmp_path, content, **more)[0]
-    assert "fault" not in check(tmp_path, enough, is_printed=True, is_from_page=True)[0]
+    assert check(tmp_path, small, is_printed=True)[0] == {"fault": "small-photo"}
+    assert "fault" not in check(tmp_path, small)[0]
+    assert "fault" not in check(tmp_path, enough, is_printed=True)[0]
 
 
 def test_image_is_shrunk_only_as_much_as_its_size_limit_requires() -> None:
