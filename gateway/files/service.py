@@ -34,7 +34,10 @@ from onehall.contracts.files import (
 )
 
 _PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
-_INTERNAL: Final = ("parts", "extension", "types", "legacy_types", "takes_text", "most_bytes", "is_printed", "is_there")
+_INTERNAL: Final = (
+    *("parts", "extension", "types", "legacy_types", "takes_text", "most_bytes"),
+    *("is_printed", "strips_metadata", "is_there"),
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,7 +90,7 @@ class Files:
         if record.get("is_there"):
             # the whole request has to be read before the response, because the caller is still sending it
             sent = await _sha256_of(form)
-            # a picture may have been made smaller, so nobody can compare it
+            # a picture may have been changed by its check, so nobody can compare it
             if record["sha256"] not in (None, sent) and record["media_type"] not in _PICTURES:
                 raise IdempotencyKeyReused(key)
             return public(record)

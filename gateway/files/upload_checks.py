@@ -11,11 +11,13 @@ import asyncio
 import logging
 from collections.abc import AsyncIterator, Callable
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from chassis.formats import sandbox_runner, type_detection
 from chassis.formats.errors import FileRefused
 from chassis.formats.images.conversion import convert_to_fit
+from chassis.formats.images.strip_metadata import strip_metadata
 from chassis.formats.pdf import placeholder_detection, validation
 from gateway import metrics
 from gateway.files.certificate_photo import MIN_PHOTO_SIDE, printable_jpeg
@@ -52,8 +54,9 @@ class Checker:
         """Check and scan a file. Return the outcome for `cases`, or `None` if the file could not be checked.
 
         `file` needs the members `id`, `parts`, `extension`, `types` and `most_bytes`. With `is_printed`, it is a photo
-        that a certificate shows. If a new picture was made of the file, the outcome has the new `part` and its
-        `length`. The bytes that were sent are still in the store.
+        that a certificate shows. With `strips_metadata`, a picture loses its metadata, as every converted one does.
+        If a new picture was made of the file, the outcome has the new `part` and its `length`. The caller then removes
+        the bytes that were sent from the store.
         """
         parts = [(name, length) for name, length in file["parts"]]
         async with self._slots:
@@ -61,9 +64,8 @@ class Checker:
                 found = await self._inspect_and_scan(file, file["extension"], parts)
                 if found is None:
                     found = await self._convert(file, parts)
-                elif file.get("is_printed") and found["media_type"] in _PICTURES:
-                    # the inspection does not decode a picture, but the certificate will
-                    await printable_jpeg(lambda: self._store.open(file["id"], parts))
+                elif found["media_type"] in _PICTURES:
+                    found = await self._finish_picture(file, parts) or found
             except FileRefused as error:
                 metrics.files_checked.labels(error.reason).inc()
                 return {"fault": error.reason}
@@ -121,19 +123,33 @@ class Checker:
             if error.reason in placeholder_detection.REASONS:
                 raise
 
+    async def _finish_picture(self, file: dict[str, Any], parts: Parts) -> dict[str, Any] | None:
+        """Return the outcome for a copy of a JPEG or PNG without its metadata, or `None` if the picture stays."""
+        open_file = partial(self._store.open, file["id"], parts)
+        if file.get("is_printed"):
+            # the inspection does not decode a picture, but the certificate will
+            await printable_jpeg(open_file)
+        if not file.get("strips_metadata"):
+            return None
+        stripped = await sandbox_runner.call(strip_metadata, open_file)
+        return None if stripped is None else await self._store_new_picture(file, stripped)
+
     async def _convert(self, file: dict[str, Any], parts: Parts) -> dict[str, Any]:
-        """Convert a picture to a format and size that its document accepts. Then inspect and scan the converted
-        picture, and return its type, checksum, name in the store, and length."""
-        file_id, part = file["id"], part_name(0)
+        """Convert a picture to a format and size that its document accepts."""
         limits = (file["types"], file.get("most_bytes", MAX_BYTES))
-        converted = await sandbox_runner.call(convert_to_fit, lambda: self._store.open(file_id, parts), *limits) or b""
+        converted = await sandbox_runner.call(convert_to_fit, partial(self._store.open, file["id"], parts), *limits)
+        return await self._store_new_picture(file, converted or b"")
+
+    async def _store_new_picture(self, file: dict[str, Any], content: bytes) -> dict[str, Any]:
+        """Store, inspect and scan what the sandbox has made. Return its type, checksum, part and length."""
+        file_id, part = file["id"], part_name(0)
         try:
-            await in_thread(self._store.write, file_id, part, converted, file.get("is_public", False))
-            found = await self._inspect_and_scan(file, "", [(part, len(converted))]) or {"fault": "broken"}
+            await in_thread(self._store.write, file_id, part, content, file.get("is_public", False))
+            found = await self._inspect_and_scan(file, "", [(part, len(content))]) or {"fault": "broken"}
         except BaseException:
             await asyncio.shield(in_thread(self._store.remove_part, file_id, part))
             raise
-        return found | {"part": part, "length": len(converted)}
+        return found | {"part": part, "length": len(content)}
 
     async def chunks(self, file_id: str, parts: Parts) -> AsyncIterator[bytes]:
         """Yield the bytes of a file from the store. They are read in a thread, so that other requests do not wait."""

@@ -1,8 +1,8 @@
 """Strips metadata (EXIF, XMP) that a camera or other software has written into a picture: the location, the time, the
 device, and its owner.
 
-Pictures that everybody may see are stored without this data. Pictures in people's ratings and messages are reduced to
-their pixels.
+Applicants' pictures, and those that everybody may see, are stored without this data. Pictures in people's ratings and
+messages are reduced to their pixels.
 
 This decodes untrusted files, so it runs in a sandboxed subprocess (`chassis.formats.sandbox_runner`).
 """

@@ -246,6 +246,7 @@ CREATE TABLE attachments (
     is_private boolean DEFAULT false NOT NULL,
     is_swept boolean DEFAULT false NOT NULL,
     is_reused boolean DEFAULT false NOT NULL,
+    is_imported boolean DEFAULT false NOT NULL,
     CONSTRAINT attachments_check CHECK ((received <= length)),
     CONSTRAINT attachments_check1 CHECK (((draft IS NULL) OR (number IS NULL))),
     CONSTRAINT attachments_length_check CHECK ((length >= 0)),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -61,17 +62,22 @@ def list_missing(tx: Transaction, copies: Sequence[FileToCopy], draft: str) -> l
     """Return the files that the draft lacks, except for documents that have got a new upload."""
     replaced = set()
     copied = set()
+    missing_names = Counter((copy.file.document, copy.file.name) for copy in copies)
     for file in store.list_of_draft(tx.session, tx.ciphers.files, draft, tx.actor.member):
         if file.status not in domain.HANDED_IN:
             continue
         copied.add((file.document, file.sha256))
+        missing_names[file.document, file.name] -= 1
         if not file.is_reused:
             replaced.add(file.document)
-    return [
-        copy
-        for copy in copies
-        if copy.file.document not in replaced and (copy.file.document, copy.file.sha256) not in copied
-    ]
+    missing = []
+    for copy in copies:
+        document = copy.file.document
+        # A copy has another checksum if its check has removed the picture's metadata.
+        is_copied = (document, copy.file.sha256) in copied or missing_names[document, copy.file.name] <= 0
+        if document not in replaced and not is_copied:
+            missing.append(copy)
+    return missing
 
 
 def remove_from_draft(tx: Transaction, draft: str) -> None:

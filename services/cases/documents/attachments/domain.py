@@ -126,11 +126,20 @@ class Attachment:
     uploaded_by: str | None = None
     is_private: bool = False
     is_reused: bool = False
+    is_imported: bool = False
     rejected_at: datetime | None = None
 
     def is_withheld_from(self, member: str | None) -> bool:
         """`member` is None for staff, and for everybody else who does not act for a company."""
         return self.is_private and member not in (None, self.uploaded_by)
+
+    @property
+    def strips_metadata(self) -> bool:
+        """Whether the check removes a picture's metadata, because its GPS position may be the applicant's home.
+
+        An office's own files and imported ones are evidence, and so is a file that has passed its check before.
+        """
+        return self.added_by is None and not self.is_imported and self.status != CLEAN
 
     @property
     def is_rejected(self) -> bool:

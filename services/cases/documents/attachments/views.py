@@ -55,4 +55,5 @@ def to_check_view(attachment: Attachment, document: Document | None) -> dict[str
         "takes_text": document is not None and document.takes_text,
         "most_bytes": document.max_bytes if document else MAX_BYTES,
         "is_printed": document is not None and document.is_printed,
+        "strips_metadata": attachment.strips_metadata,
     }

@@ -77,6 +77,7 @@ def begin(tx: Transaction, number: str, file: NewFile) -> Attachment | None:
         channel=case.channel,
         created_at=tx.now,
         expires_at=tx.now + domain.RESUMABLE_FOR,
+        is_imported=True,
     )
     store.insert(tx.session, tx.ciphers.files, attachment, sent_with=_key(number, file))
     return attachment

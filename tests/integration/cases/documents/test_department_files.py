@@ -21,6 +21,7 @@ from tests.support.cases.driver import OFFICER, CaseDriver
 from tests.support.checks.replicated_commits import awaits_replication
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import bearer
+from tests.support.gateway.pictures import taken
 from tests.support.servers.processes import wait_until
 
 ITEM = "birth-registration"
@@ -98,6 +99,11 @@ def test_an_upload_is_idempotent_by_its_key(office):
     assert office.hand_in(key="17", content=PDF + b"\n").status_code == 422
     assert office.hand_in("other.pdf", key="18").status_code == 201
     assert sorted(office.names()) == ["other.pdf", "report.pdf"]
+
+
+def test_a_departments_photo_keeps_its_metadata(office):
+    sent = taken("JPEG").getvalue()
+    assert office.get(office.hand_in("site.jpg", content=sent).json()["id"]).content == sent
 
 
 def test_a_retried_upload_succeeds_after_the_case_has_ended(office):

@@ -1,0 +1,14 @@
+"""Mark the files that come from a legacy system, because their check must not change them."""
+
+from alembic import op
+
+revision = "0167"
+down_revision = "0166"
+
+
+def upgrade() -> None:
+    op.execute("ALTER TABLE attachments ADD COLUMN is_imported boolean NOT NULL DEFAULT false")
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE attachments DROP COLUMN is_imported")
