@@ -8,7 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain import document_name_detection
 from onehall.contracts.actors import IN_PERSON
+from onehall.contracts.questions import Document
 from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME, OF_COMPANY
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.subject import Subject
@@ -28,12 +30,20 @@ def is_identified(tx: Transaction, subject: Subject, sources: Mapping[str, str] 
         or not any(document.is_own_id for document in item.documents)
     ):
         return False
-    if tx.actor.is_company and any(document.is_own_id and document.part_of for document in item.documents):
-        # in 本人及经办人身份证, whoever files for the company is the second person, and an employee the first
+    if tx.actor.is_company and any(map(_may_be_employees_card, item.documents)):
         return False
     if tx.account is not None:
         return is_about_account(item, answers, tx.account)
     return sources is not None and all(sources.get(name) == ACCOUNT for name in _identifying(item, answers))
+
+
+def _may_be_employees_card(document: Document) -> bool:
+    """A plain 身份证 is the applicant's only by a guess from its name, until an editor has said whose it is. In
+    本人及经办人身份证, whoever files for the company is the second person, and an employee the first."""
+    if not document.is_own_id:
+        return False
+    is_guessed = document.holder is None and document_name_detection.is_own_id(document.name["zh-Hans"])
+    return is_guessed or bool(document.part_of)
 
 
 def is_by_representative(

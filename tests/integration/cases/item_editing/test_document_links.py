@@ -275,6 +275,20 @@ def test_whoever_files_for_a_company_is_not_the_person_that_a_part_names(city):
         city.file("care", replace(COMPANY, acr=3), form=form, account=account, documents=[])
 
 
+def test_a_company_is_spared_a_plain_id_card_only_once_an_editor_has_said_whose_it_is(city):
+    city.publish(guide("care", "异地就医确认", "身份证"))
+    form = city.example("care")
+    account = account_for(form, company={"name": "棋社", "credit_code": "", "address": "", "is_deregistered": False})
+    member = replace(COMPANY, acr=3)
+    assert city.file("care", IN_PERSON, form=form, account=account_for(form), documents=[])
+    with pytest.raises(InvalidInput, match="/documents/m-0"):
+        city.file("care", member, form=form, account=account, documents=[])
+    city.publish(
+        guide("care", "异地就医确认", {"name": "身份证", "holder": "applicant", "proofs": ["resident-identity-card"]})
+    )
+    assert city.file("care", member, form=form, account=account, documents=[])
+
+
 def test_a_sheet_has_parts_and_situations(city, tmp_path):
     situations = [{"code": "own", "name": "本人申请"}, {"code": "kin", "name": "随子女居住"}]
     city.publish(guide("flat", "租房补贴申领", "结婚证、户口簿") | {"situations": situations})
