@@ -51,7 +51,7 @@ ROWS: dict[str, tuple[int | Rule, ...]] = {
     "a picture, before OneHall scales it down": (files.MAX_SENT // MB, conversion.MAX_PAGES, *PIXELS),
     "a DOCX or OFD when it is unpacked": UNPACKED,
     "files of a document": (attachments.MAX_FILES_PER_DOCUMENT,),
-    "files of a draft or a case": (attachments.MAX_FILES, attachments.MAX_TOTAL_BYTES // MB),
+    "files of a draft, a case or one correction": (attachments.MAX_FILES, attachments.MAX_TOTAL_BYTES // MB),
     "files of a draft, if each row needs a document": (attachments.MAX_ROW_FILES,),
     "files in all drafts of a person": (attachments.MAX_UNFILED_BYTES // MB,),
     "unfinished uploads of a person": (attachments.MAX_CONCURRENT_UPLOADS,),
