@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0167"
-down_revision = "0166"
+revision = "0168"
+down_revision = "0167"
 
 
 def upgrade() -> None:
