@@ -20,6 +20,7 @@ import sqlite3
 import sys
 import threading
 import time
+from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -170,7 +171,9 @@ def send(database: sqlite3.Connection, api: Api) -> bool:
         with database:
             if isinstance(error, Problem) and error.status < SERVER_ERROR:
                 # it was refused, for example because the applicant has changed the case: an official decides again
-                database.execute("UPDATE cases SET refusal = ? WHERE number = ?", [describe_refusal(error), number])
+                confirmed = json.loads(decision["body"] or "{}").get("confirmed") or []
+                refusal = describe_refusal(error, confirmed)
+                database.execute("UPDATE cases SET refusal = ? WHERE number = ?", [refusal, number])
                 database.execute("DELETE FROM decisions WHERE number = ?", [number])
             else:
                 # it stays, and the others are sent first
@@ -184,10 +187,11 @@ def send(database: sqlite3.Connection, api: Api) -> bool:
     return True
 
 
-def describe_refusal(problem: Problem) -> str:
+def describe_refusal(problem: Problem, confirmed: Sequence[str] = ()) -> str:
+    """A 422 names only the new warnings. The next request must repeat those that are `confirmed` already."""
     if not problem.warnings:
         return str(problem)
-    details = json.dumps({"confirmed": problem.warnings}, ensure_ascii=False)
+    details = json.dumps({"confirmed": [*confirmed, *problem.warnings]}, ensure_ascii=False)
     return f"{problem} To go ahead anyway, add to --details: {details}"
 
 

@@ -226,3 +226,11 @@ def test_only_the_official_confirms_the_warnings_of_an_approval(database: sqlite
     decide(database, "N-1", "approve", OFFICIAL, details={"confirmed": ["granted-before:N-0"]})
     assert send(database, api)
     assert [action.get("confirmed") for action in api.actions] == [None, ["granted-before:N-0"]]
+
+
+def test_a_further_warning_is_listed_with_those_that_are_confirmed(database: sqlite3.Connection, api: Any) -> None:
+    error = {"pointer": "/confirmed", "detail": "There is a warning.", "warning": "granted-before:N-0"}
+    api.answer = refuse(Problem(422, {"errors": [error]}))
+    decide(database, "N-1", "approve", OFFICIAL, details={"confirmed": ["unverified"]})
+    assert not send(database, api)
+    assert '{"confirmed": ["unverified", "granted-before:N-0"]}' in str(desk(database))
