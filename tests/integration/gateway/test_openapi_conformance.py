@@ -15,13 +15,14 @@ import httpx2
 import pytest
 
 from chassis.db.database import Database
-from onehall.contracts.actors import WORK_SCOPE
+from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.evidence import ANSWER_SCOPE
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence_sources import agreement_commands, type_sources
 from services.cases.documents.evidence_sources.agreements import Terms
+from tests.support.cases.driver import Driver
 from tests.support.cases.step_rules import item_with
 from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import with_check_digit
@@ -50,6 +51,7 @@ class Hall:
         calls = Calls(database, find_applicants_and_wards=[subject], get_known_facts=ACCOUNT)
         calls.answers["rating.write_message"] = {"id": subject, "department": "civil-affairs", "due_on": "2026-03-09"}
         self._client = make_gateway_client(calls)
+        self._driver = Driver(database, Actor(subject, "web")).given(now=None)
         self.description = Description(api_document())
         self.citizen = self.person(sub=subject)
         self.clerk = self.person(sub="carol", roles=["clerk"], channel="hall")
@@ -60,6 +62,10 @@ class Hall:
 
     def officer(self, department: str) -> Person:
         return self.person(sub=f"officer-{department}", roles=["officer"], department=department)
+
+    def hand_in_photo(self, number: str) -> None:
+        """This gateway has no virus scanner, so the photo goes straight to `cases`."""
+        self._driver.upload({"number": number}, "photo", name="me.jpg", media_type="image/jpeg")
 
     def example(self, item: str) -> dict[str, Any]:
         return dict(self.citizen.get(f"/items/{item}")["example"])
@@ -145,6 +151,7 @@ def have_a_case_decided(hall: Hall) -> None:
     number = hall.citizen.post("/cases", item="residence-permit", form=form)["number"]
     case = f"/cases/{number}"
     hall.citizen.hand_in(case, hall.citizen.get(f"{case}/documents")["asked"][0]["code"])
+    hall.hand_in_photo(number)
     hall.clerk.act(number, "accept")
     officer.post("/cases/next")
     read = [{"number": number, "sequence": officer.get(case)["sequence"]}]
@@ -197,6 +204,7 @@ def object_to_a_certificate(hall: Hall) -> None:
     citizen, officer = hall.citizen, hall.officer("civil-affairs")
     own = {"full_name": ACCOUNT["name"], "id_number": ID_NUMBER}
     number = citizen.post("/cases", item="residence-permit", form=hall.example("residence-permit") | own)["number"]
+    hall.hand_in_photo(number)
     officer.act(number, "accept")
     officer.act(number, "approve")
     permit = {"code": "permit", "name": {"zh-Hans": "居住证"}, "required": True, "source": "applicant"}
