@@ -52,9 +52,12 @@ class Department(LinkDriver):
             self.upload({"draft": draft}, document, name="scan.png", media_type="image/png")
         return self.call("submit_application", code, answers, draft, options=options)["number"]
 
-    def approve(self, number, granted=None, **edits):
-        digest = self.call("get_result_draft", number, actor=self.officer)["digest"]
-        self.act(number, "accept_and_approve", note=None, granted=granted or {}, result={"digest": digest, **edits})
+    def approve(self, number, granted=None, confirmed=(), **edits):
+        """Approve the current draft with its notes. `confirmed` has further warnings."""
+        draft = self.call("get_result_draft", number, actor=self.officer)
+        result = {"digest": draft["digest"], **edits}
+        confirmed = [*draft["notes"], *confirmed]
+        self.act(number, "accept_and_approve", note=None, granted=granted or {}, result=result, confirmed=confirmed)
 
     def read_rows(self, number):
         printed = self.call("download_result", number, "zh-Hans")

@@ -1,14 +1,19 @@
-"""Adds to an approval what its refusals ask for (`Driver.approve_anyway`)."""
+"""Adds to an approval what its refusals ask for (`Driver.supplies`)."""
 
 import copy
 import uuid
 from functools import partial
 
 from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput
+from tests.support.factories.id_numbers import new_credit_code
 
 _TICKS = {"amountOrNoSum": "no_sum", "personOrNobody": "concerns_nobody", "draftChecked": "checked"}
-_CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
 _LAST_DAY = "2099-12-31"
+
+ROUTINE = ("printed", *_TICKS)
+"""The photo and the draft's ticks. They confirm no warning, and grant nothing."""
+EVERYTHING = (*ROUTINE, "confirm", "required", "choose", "shorter", "withholdingNeeded")
 
 
 class AskedApproval:
@@ -20,13 +25,18 @@ class AskedApproval:
         self.details = {name: copy.deepcopy(value) for name, value in details.items() if value is not None}
         self.answered = []
 
-    def supply(self, faults):
-        """Return whether every fault could be answered. One that comes again cannot."""
-        for fault in faults:
-            if fault in self.answered or not self._answer(fault["pointer"], fault["rule"], fault["value"]):
-                return False
-        self.answered += faults
-        return True
+    def send(self, call):
+        """Repeat the call while its refusal has a fault that can be answered. One that comes again cannot."""
+        while True:
+            try:
+                return call(details=self.details or None)
+            except InvalidInput as refusal:
+                faults = [fault for fault in refusal.faults if fault["rule"] in self.driver.supplies]
+                if not faults or any(fault in self.answered for fault in faults):
+                    raise
+            self.answered += faults
+            for fault in faults:
+                self._answer(fault["pointer"], fault["rule"], fault["value"])
 
     def _answer(self, pointer, rule, value):
         if rule == "confirm":
@@ -40,14 +50,11 @@ class AskedApproval:
         elif pointer.startswith("/granted/") and rule == "required":
             self._grant(pointer.removeprefix("/granted/"))
         elif rule == "printed":
-            self._upload_photo(value)
+            hand_in_photo(self.driver, self.number, value, self.at)
         elif rule in ("choose", "shorter"):
             self.details["newer"] = "keep"
         elif rule == "withholdingNeeded":
             self.details["withholding"] = "none"
-        else:
-            return False
-        return True
 
     def _call(self, entrypoint, *arguments):
         return self.driver.call(entrypoint, *arguments, actor=self.officer, at=self.at)
@@ -62,15 +69,20 @@ class AskedApproval:
         field = file["item"]["result"]["granted"]["properties"][name]
         self.details.setdefault("granted", {})[name] = file.get("granted_before", {}).get(name) or _make_value(field)
 
-    def _upload_photo(self, document):
-        call = partial(self.driver.call, actor=_CLERK, at=self.at)
-        file = call("begin_attachment", {"number": self.number}, document, "photo.jpg", 1000)["id"]
-        checked = {"media_type": "image/jpeg", "sha256": uuid.uuid4().hex * 2}
-        call("receive_part", file, 0, f"{0:012}-{0:016}", 1000, True, checked)
+
+def hand_in_photo(driver, number, document="photo", at=None):
+    """Let the applicant upload a picture that passes its checks."""
+    (applicant,) = driver.sql("SELECT applicant FROM cases WHERE number = :number", number=number)
+    call = partial(driver.call, actor=Actor(applicant, "web", acr=3), at=at)
+    file = call("begin_attachment", {"number": number}, document, "photo.jpg", 1000)["id"]
+    checked = {"media_type": "image/jpeg", "sha256": uuid.uuid4().hex * 2}
+    call("receive_part", file, 0, f"{0:012}-{0:016}", 1000, True, checked)
 
 
 def _make_value(field):
-    if field.get("format") == "date":
+    if field.get("format") == "credit-code":
+        return new_credit_code()
+    if field.get("format") == "date" and not field.get("examples"):
         return _LAST_DAY
     if field.get("examples") and not field.get("x-unique"):
         return field["examples"][0]

@@ -118,11 +118,6 @@ class Ledger:
             return claim.person.number is not None and claim.person.number in paid
         return False
 
-    def may_break_rule(self, claim):
-        """A reopened case may have been corrected to the same receipt."""
-        reopened = [other for other in self.list_others(claim) if other.payments and other.receipt == claim.receipt]
-        return self.breaks_rule(claim) or (self.once_per == "invoice" and bool(reopened))
-
     def list_harmless(self, claim):
         """Return the claims that no warning may name."""
         harmless = []

@@ -21,15 +21,13 @@ from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from chassis.util import clock
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.cache import load as load_catalogue
 from services.cases.catalogue.source import publishing
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.core.handling import deadline_timers
 from services.cases.service import CasesService
-from tests.support.cases.asked_approval import AskedApproval
+from tests.support.cases.asked_approval import EVERYTHING, ROUTINE, AskedApproval
 from tests.support.cases.city import Replica, make_settings
-from tests.support.cases.staff_actions import send_as_staff
 from tests.support.cases.transactions import ID_NUMBER, SHIPPED, opened, transaction
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
@@ -63,6 +61,8 @@ class Driver:
     officer = OFFICER
     note = "because"
     versions = None
+    supplies = ROUTINE
+    """The refusals of an approval that `act` answers by itself, unless the test sends its own `result`."""
 
     def __init__(self, database, citizen=None):
         self.database = database
@@ -118,24 +118,19 @@ class Driver:
         `note`, `form`, `versions`, `account` and a whole `details` go to the entrypoint.
         """
         options = _pop(details, "note", "form", "versions", "account", "details")
-        versions = "*" if action in DECISIONS else self.versions
-        options = {"note": self.note, "versions": versions, "details": details or None} | options
-        sent = options.pop("details")
-        call = partial(self.call, "act_on_case", number, action, **options, actor=actor or self.officer, at=at)
-        return send_as_staff(lambda answered: call(details=answered), sent)
+        options = {"note": self.note, "versions": self.versions, "details": details or None} | options
+        send = partial(self.call, "act_on_case", number, action, **options, actor=actor or self.officer, at=at)
+        sent = options["details"] or {}
+        if not action.endswith("approve") or ("result" in sent and self.supplies != EVERYTHING):
+            return send()
+        return AskedApproval(self, number, actor or self.officer, at, sent).send(send)
 
-    def approve_anyway(self, number, actor=None, at=None, *, action="approve", **details):
-        """Approve as an officer who supplies whatever a refusal asks for, and confirms every warning. Return the case.
+    def approve_anyway(self, number, *arguments, action="approve", **details):
+        """Call `act` as an officer who supplies whatever a refusal asks for, and confirms every warning.
 
-        This is for approvals that only prepare a test. A test of a check uses `act`, and names the codes.
+        This is for approvals that only prepare a test. A test of a warning uses `act`, and names its code.
         """
-        approval = AskedApproval(self, number, actor or self.officer, at, details)
-        while True:
-            try:
-                return Driver.act(self, number, action, actor, at, **approval.details)
-            except InvalidInput as refusal:
-                if not approval.supply(refusal.faults):
-                    raise
+        return Driver.act(self.given(supplies=EVERYTHING), number, action, *arguments, **details)
 
     def read_case(self, number, actor=None, at=None):
         """Return all that the page of a case shows, by default to the officer."""
@@ -188,6 +183,9 @@ class CaseDriver(Driver):
 
     def act(self, action, actor=None, at=None, **details):
         return super().act(self.number, action, actor, at, **details)
+
+    def approve_anyway(self, *arguments, **details):
+        return super().approve_anyway(self.number, *arguments, **details)
 
     def read_case(self, actor=None, at=None):
         return super().read_case(self.number, actor, at)

@@ -11,6 +11,7 @@ from weakref import WeakKeyDictionary
 from services.cases.catalogue.district_selection import list_names, with_withdrawn
 from services.cases.catalogue.family_proposals import is_named_as_payment, seems_to_license
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.item_result import OncePer
 from services.cases.catalogue.stakes import Stake, find_stake
 
@@ -94,6 +95,9 @@ def is_effect_proposed(catalogue: Catalogue, code: str) -> bool:
     name = item.name["zh-Hans"]
     main_item = item.description.get("main_item", {}).get("zh-Hans", "")
     result = item.description.get("result", {}).get("name", {}).get("zh-Hans", "")
+    if result == defaults()["texts"]["decision"]["zh-Hans"]:
+        # its guide names none
+        result = ""
     return is_named_as_payment(name) or seems_to_license(name, main_item, result)
 
 

@@ -21,7 +21,7 @@ PROGRAM = replace(SUPERVISOR, client="back-office")
 def open_office(request, cases_database):
     def open_office(**keys):
         item = service(f"s{uuid.uuid4().hex[:8]}", **keys)
-        return Office(cases_database, [item]).given(item=item.code, officer=request.param)
+        return Office(cases_database, [item]).given(item=item.code, officer=request.param, supplies=())
 
     return open_office
 
@@ -46,7 +46,7 @@ def edit(office, number, **edits):
 @pytest.mark.parametrize("sent", [{}, {"confirmed": []}, {"confirmed": ["all-warnings"]}], ids=str)
 def test_one_refusal_names_every_unconfirmed_warning(open_office, sent):
     office = open_office(assurance=1, result=PAYS | {"asks": AMOUNT})
-    office.citizen, office.account = replace(office.citizen, acr=1), None
+    office.citizen, office.account = replace(office.citizen, acr=1), {"name": "陈大山", "documents": []}
     granted = {"amount": "3000"}
     first = office.apply(office.item)
     assert list_faults(office, first, granted=granted, **sent) == ["unverified"]
@@ -99,7 +99,7 @@ def test_the_months_and_the_parts_fit_an_amount_in_result(open_office):
 
 @pytest.mark.parametrize("officer", [OFFICER, replace(OFFICER, client="back-office")], ids=["page", "program"])
 def test_no_confirmation_replaces_the_photo_of_a_card(cases_database, officer):
-    office = Driver(cases_database).given(officer=officer, versions="*")
+    office = Driver(cases_database).given(officer=officer, versions="*", supplies=())
     number = office.file()
     for sent in ({}, {"confirmed": ["photo-missing"]}):
         assert list_faults(office, number, **sent) == [("/documents/photo", "printed")]

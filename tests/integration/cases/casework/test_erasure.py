@@ -325,4 +325,4 @@ def test_an_erased_document_and_photo_of_an_accepted_case_are_missing_again(case
         erase(driver, number, f"file.{file}")
     assert "identity-card" in driver.read_case(number)["documents"]["missing"]
     with pytest.raises(InvalidInput, match="photo"):
-        driver.act(number, "approve", with_photo=True)
+        driver.act(number, "approve")

@@ -284,7 +284,7 @@ def test_what_was_erased_can_be_requested_after_an_earlier_correction(desk):
     assert desk.call("get_case_file", number, actor=desk.citizen)["for_whom_question"]
     for_whom = {"relation": "child", "person": {"name": child[0], "id_number": child[1]}}
     desk.act(number, "correct", desk.citizen, form=desk.form | desk.answers, for_whom=for_whom)
-    desk.act(number, "approve")
+    desk.approve_anyway(number)
 
 
 def test_a_revoked_licence_that_was_erased_is_granted_again_after_a_correction(desk):

@@ -90,7 +90,7 @@ def test_papers_go_there_the_result_comes_back_and_everybody_reads_who_passed_wh
 def test_a_result_on_paper_is_handed_out_by_the_hall_that_has_it(counter):
     counter.file_at()
     counter.act("accept", OFFICER)
-    counter.act("approve", OFFICER)
+    counter.approve_anyway(OFFICER)
     with pytest.raises(ActionNotAllowed):
         counter.act("deliver", CLERK, way="counter")
     assert "deliver" in counter.read_case(OFFICER)["actions"]
@@ -174,7 +174,7 @@ def test_a_transfer_moves_the_case_and_keeps_its_deadline(counter):
     with pytest.raises(NotPermitted):
         counter.act("accept", OFFICER)
     counter.act("accept", OTHER)
-    assert counter.act("approve", OTHER)["decision"] == "approved"
+    assert counter.approve_anyway(OTHER)["decision"] == "approved"
     assert [event for event, _, _ in counter.trail()] == ["case.transferred"] * 2
 
 
@@ -218,7 +218,7 @@ def test_an_officer_sees_and_handles_only_cases_of_their_region(counter):
         counter.read_case(ABROAD)
     counter.act("receive_papers", AT_HOME)
     counter.act("accept", AT_HOME)
-    assert counter.act("approve", AT_HOME)["decision"] == "approved"
+    assert counter.approve_anyway(AT_HOME)["decision"] == "approved"
     with pytest.raises(NotPermitted):
         counter.act("reopen", ABROAD, note="x")
 

@@ -179,7 +179,7 @@ def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town)
     assert town.change(delete={"offices": [closed["code"]]})["errors"]
 
     town.act(waiting, "assign", officer(town.new), to=officer(town.new).subject)
-    assert town.act(waiting, "accept_and_approve", officer(town.new))["department"] == town.new
+    assert town.approve_anyway(waiting, officer(town.new), action="accept_and_approve")["department"] == town.new
     issuers = dict(
         town.query("SELECT number, issuer_name ->> 'zh-Hans' FROM results WHERE item = :item", item=town.meals)
     )

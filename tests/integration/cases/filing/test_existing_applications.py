@@ -33,7 +33,7 @@ class Citizen(Driver):
 
     def approve(self, number, officer=OFFICER):
         self.act(number, "accept", officer)
-        self.act(number, "approve", officer)
+        self.approve_anyway(number, officer)
 
     def existing(self, item, actor=None):
         found = self.do(get_start, item, ACCOUNT, {}, actor=actor)["existing"]

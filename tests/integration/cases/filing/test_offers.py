@@ -439,7 +439,7 @@ def test_without_proof_nothing_is_seen_and_the_officer_gets_the_row(city, actor,
     file = city.case_file(case)
     assert "offer-unproved" in file["referral_reasons"]
     assert file["list_offer"]["granted"] == ({} if "name" in account else {"amount": "600.00"})
-    city.act(case["number"], "accept_and_approve", granted={"amount": "400"})
+    city.approve_anyway(case["number"], granted={"amount": "400"}, action="accept_and_approve")
     [row] = city.call("get_offer_export", offer_list, actor=EDITOR)
     assert (row["state"], row["granted"][0]["value"]) == ("granted", "400.00")
     with damaged_form(city, case["number"]):
@@ -514,7 +514,7 @@ def test_a_reopened_grant_is_not_offered_again(city):
     ann = Person(city)
     city.offer(ann)
     typed = file_with_number_of(ann)
-    city.act(typed["number"], "accept_and_approve", granted={"amount": "600"})
+    city.approve_anyway(typed["number"], granted={"amount": "600"}, action="accept_and_approve")
     city.act(typed["number"], "reopen", SUPERVISOR)
     assert ann.offers() == ann.todos() == []
 

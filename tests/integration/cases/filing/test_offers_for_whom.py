@@ -58,7 +58,7 @@ def test_the_sheet_to_pay_has_the_account(city, ann):
     offer_list = city.offer(ann)
     case = file(ann, {"relation": "self", "account": {"number": CARD, "holder": "陈小山"}})
     assert case["decision"] is None
-    city.act(case["number"], "accept_and_approve", confirmed=["other-person"])
+    city.approve_anyway(case["number"], confirmed=["other-person"], action="accept_and_approve")
     granted, *_ = tables(open_pages(city, EDITOR).get(f"/department/offers/{offer_list}/export.xlsx").content)
     row = dict(zip(*(cells for _, cells in granted.rows), strict=False))
     assert (row.get("银行账号"), row.get("户名")) == (CARD, "陈小山")

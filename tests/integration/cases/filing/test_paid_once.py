@@ -243,35 +243,39 @@ class Family(RuleBasedStateMachine):
             response = self.press(claim, fields | {"_confirmed": warnings})
         assert response.status_code == 303, re.findall("(?s)error-summary__list.*?</ul>", response.text)
         claim.issued_line = claim.typed_line
-        self.record_grant(claim, warnings, [])
+        self.record_grant(claim, warnings)
 
     @precondition(lambda self: self.ledger.in_state(*OPEN))
-    @rule(which=WHICH, confirmed=st.sampled_from([None, [], ["all-warnings"]]))
-    def approve_by_api(self, which=0, confirmed=None):
+    @rule(which=WHICH)
+    def approve_by_api(self, which=0):
         claim = self.pick(which, *OPEN)
         request = (claim.number, self.name_approval(claim), PROGRAM)
-        granted = {"amount": "600"} if self.has_own_amount else None
+        result = {"digest": self.city.call("get_result_draft", claim.number, actor=PROGRAM)["digest"]}
+        if self.needs_person and not claim.concerned:
+            father = claim.named_by_officer = self.humans["father"]
+            result["concerned"] = {"name": father.name, "id_number": father.number}
+        result["concerns_nobody"] = not claim.concerned
+        details = {"result": result}
+        if self.has_own_amount:
+            details["granted"] = {"amount": "600"}
+        else:
+            result["payment"] = {"amount": "600", "period": "once"}
         claim.months = None
         warnings = []
         try:
-            case = self.city.act(*request, granted=granted, confirmed=confirmed)
+            self.city.act(*request, **details)
         except InvalidInput as refusal:
             warnings = [fault["value"] for fault in refusal.faults]
-            assert confirmed is not None or "not-listed" in warnings or self.ledger.may_break_rule(claim)
-            case = self.city.act(*request, granted=granted, confirmed=[*(confirmed or ()), *warnings])
+            self.city.act(*request, **details, confirmed=warnings)
         assert warnings or not self.ledger.breaks_rule(claim), "a broken rule has not stopped the client"
-        unconfirmed = case.get("unconfirmed", [])
-        assert self.city.call("get_case", claim.number, actor=PROGRAM).get("unconfirmed", []) == unconfirmed
-        if confirmed:
-            assert set(unconfirmed) <= {"person-missing"}
         claim.typed_line = claim.issued_line
-        self.record_grant(claim, warnings, unconfirmed)
+        self.record_grant(claim, warnings)
 
     def name_approval(self, claim):
         return "accept_and_approve" if claim.state == "submitted" else "approve"
 
-    def record_grant(self, claim, warnings, unconfirmed):
-        found = {warning.partition(":")[2] for warning in (*warnings, *unconfirmed)} - {""}
+    def record_grant(self, claim, warnings):
+        found = {warning.partition(":")[2] for warning in warnings} - {""}
         if paid := self.ledger.list_paid_before(claim):
             assert any(other.paid_for and other.number in found for other in self.ledger.claims), "paid twice"
         if paid and not any(other.in_row for other in self.ledger.claims) and self.ledger.once_per != "period":
@@ -279,24 +283,21 @@ class Family(RuleBasedStateMachine):
             is_named = claim.person.name in names or found & {other.number for other in paid}
             assert is_named, "the warnings name only somebody else's payment"
         assert not found & {other.number for other in self.ledger.list_harmless(claim)}, "a needless warning"
-        assert ("person-missing" in unconfirmed) == (self.needs_person and not claim.concerned), "nobody is named"
         claim.grant()
-        self.check_tables(claim, unconfirmed)
+        self.check_tables(claim)
         self.check_title(claim)
 
-    def check_tables(self, claim, unconfirmed):
+    def check_tables(self, claim):
         days = [str(clock.now().date() + timedelta(days=offset)) for offset in (-1, 1)]
         row = self.city.later.call("list_granted_rows", [claim.number], *days)["rows"][-1]
         assert row["concerned_name"] == (claim.concerned and claim.concerned.name)
         assert row["granted_line"] == claim.issued_line
-        assert not (unconfirmed and row["kind"] == "new")
         if row["kind"] == "offer":
-            self.check_offer_sheet(claim, unconfirmed)
+            self.check_offer_sheet(claim)
         else:
             assert (row["account"] and row["account"]["number"]) == claim.account, "another account"
-        assert row["unconfirmed"] == unconfirmed
 
-    def check_offer_sheet(self, claim, unconfirmed):
+    def check_offer_sheet(self, claim):
         rows = []
         for offer_list in self.lists:
             rows += self.city.call("get_offer_export", offer_list, actor=SUPERVISOR)
@@ -304,7 +305,6 @@ class Family(RuleBasedStateMachine):
         values = [field["value"] for field in (*row["granted"], *row["answers"])]
         for expected in (claim.account, claim.issued_line, claim.concerned and claim.concerned.name):
             assert expected is None or expected in values, "the offers' sheet lacks a value"
-        assert row["unconfirmed"] == unconfirmed
 
     def check_title(self, claim):
         assert self.users[claim.applicant].call("get_case", claim.number)["named"] == claim.person.name

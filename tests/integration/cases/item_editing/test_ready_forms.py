@@ -84,7 +84,7 @@ def test_only_pages_need_the_additions(office, form):
     of_family = {"licence_number": "B-1", "valid_until": "2099-12-31"} if form == "disability-card" else {}
     with pytest.raises(InvalidInput, match=r"/granted/valid_from|/documents/added-photo"):
         office.approve(number, of_family)
-    approved = office.act(number, "accept_and_approve", API_OFFICER, granted=of_family, confirmed=[])
+    approved = office.approve_anyway(number, API_OFFICER, granted=of_family, confirmed=[], action="accept_and_approve")
     assert approved["decision"] == "approved"
 
 

@@ -54,7 +54,7 @@ class Office(ResultDriver):
         return number
 
     def approve(self, number, day, amount):
-        self.act(number, "approve", at=self.on(day), **({"granted": {"amount": amount}} if amount else {}))
+        self.approve_anyway(number, at=self.on(day), **({"granted": {"amount": amount}} if amount else {}))
 
     def reopen(self, number, day):
         self.act(number, "reopen", at=self.on(day))

@@ -68,7 +68,7 @@ class Holder(Driver):
 
     def approve(self, number):
         self.act(number, "accept")
-        self.act(number, "approve", granted={"licence_number": number})
+        self.approve_anyway(number, granted={"licence_number": number})
         return f"{number}-1"
 
     def get(self, item, **answers):

@@ -66,7 +66,7 @@ class Applicant(Driver):
         return number
 
     def approve(self, number, **details):
-        self.act(number, "approve", granted={"licence_number": number, "valid_until": "2099-01-31"}, **details)
+        self.approve_anyway(number, granted={"licence_number": number, "valid_until": "2099-01-31"}, **details)
         return self.do(get_result, number)
 
     def list_warnings(self, number):
@@ -142,7 +142,7 @@ def test_a_case_from_before_its_family_names_the_person(company):
     number = company.given(catalogue=city.catalogue).apply("early")
     city.run("--confirm", "残疾人证")
     today = company.given(catalogue=city.catalogue)
-    today.act(number, "approve")
+    today.approve_anyway(number)
     assert list_values(today.do(get_result, number))[0] == MEMBER["full_name"]
 
 

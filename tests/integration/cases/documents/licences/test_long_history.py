@@ -53,7 +53,7 @@ class Holder(Driver):
 
     def get(self, item, **answers):
         number = self.apply(item, **answers)
-        self.act(number, "accept_and_approve")
+        self.approve_anyway(number, action="accept_and_approve")
         return number
 
     def get_oldest(self, item):

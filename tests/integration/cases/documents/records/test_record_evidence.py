@@ -5,6 +5,7 @@ import re
 import uuid
 from contextlib import suppress
 from dataclasses import replace
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -332,17 +333,47 @@ def test_an_amount_above_the_balance_needs_the_officers_confirmation(person):
     number = person.submit(person.fetch())
     page = person.open(f"/cases/{number}")
     assert page.count("48,200.00") == 2, "it stands on the desk, and beside the amount"
-    assert "result.checked" not in PageForm(page, "acts").fields
-    with pytest.raises(InvalidInput, match="aboveBalance"):
-        person.approve(number, {"fund_account": "closed"}, payment=ABOVE)
-    person.approve(number, {"fund_account": "closed"}, payment=ABOVE, checked=True)
+    payment = {"result.payment.amount": ABOVE["amount"], "result.payment.period": "once"}
+    fields = (
+        PageForm(page, "acts").fields | payment | {"granted.fund_account": "closed", "action": "accept_and_approve"}
+    )
+    asked = person.pages.post(f"/cases/{number}/actions", data=fields, headers=HEADERS)
+    assert f'name="_confirmed" value="above-balance:{Decimal(ABOVE["amount"]):.2f}"' in asked.text
 
 
-@pytest.mark.parametrize(("officer", "amount"), [(SUPERVISOR, BALANCE), (API_OFFICER, ABOVE["amount"])])
-def test_the_balance_itself_and_api_clients_meet_no_refusal(person, officer, amount):
+@pytest.mark.parametrize("officer", [SUPERVISOR, API_OFFICER])
+def test_only_the_code_with_its_amount_confirms_an_excess(person, officer):
     number = person.submit(person.fetch())
-    assert person.call("get_result_draft", number, actor=officer)["balance"]["amount"] == BALANCE
-    person.given(officer=officer).approve(number, {"fund_account": "closed"}, payment=ABOVE | {"amount": amount})
+    office = person.given(officer=officer)
+    warning = f"above-balance:{Decimal(ABOVE['amount']):.2f}"
+    with pytest.raises(InvalidInput) as refused:
+        office.approve(number, {"fund_account": "closed"}, ["above-balance:1.00"], payment=ABOVE, checked=True)
+    assert [fault["value"] for fault in refused.value.faults] == [warning]
+    office.approve(number, {"fund_account": "closed"}, [warning], payment=ABOVE)
+
+
+def test_an_amount_in_granted_is_compared_with_the_balance_too(person):
+    record = {"type": "provident-fund", "fields": ["balance"], "balance": "balance"}
+    documents = {"m-0": "申请书", "fund": {"name": "住房公积金缴存证明", "holder": "applicant", "record": record}}
+    result = {"effect": "pays", "concerns": "applicant", "asks": {"amount": {"title": "金额", "kind": "amount"}}}
+    person.publish(
+        guide("own-sum", "公积金提取") | {"audience": "individual", "documents": documents, "result": result}
+    )
+    answers = {name: person.answers[name] for name in ("full_name", "id_number")}
+    person = person.given(item="own-sum", record="fund", answers=answers, officer=API_OFFICER)
+    draft = person.fetch()
+    person.upload({"draft": draft}, "m-0")
+    number = person.call("submit_application", person.item, answers, draft)["number"]
+    with pytest.raises(InvalidInput) as refused:
+        person.act(number, "accept_and_approve", granted={"amount": "9000000"})
+    assert [fault["value"] for fault in refused.value.faults] == ["above-balance:9000000.00"]
+    assert person.act(number, "accept_and_approve", granted={"amount": BALANCE})["decision"] == "approved"
+
+
+def test_the_balance_itself_needs_no_confirmation(person):
+    number = person.submit(person.fetch())
+    assert person.call("get_result_draft", number, actor=API_OFFICER)["balance"]["amount"] == BALANCE
+    person.given(officer=API_OFFICER).approve(number, {"fund_account": "closed"}, payment=ABOVE | {"amount": BALANCE})
     assert person.call("get_case", number)["decision"] == "approved"
 
 

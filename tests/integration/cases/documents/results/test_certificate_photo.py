@@ -62,14 +62,14 @@ def case(cases_database):
 
 
 @pytest.mark.parametrize("action", ["approve", "accept_and_approve"])
-def test_our_pages_approve_only_with_the_photo(case, action):
+def test_a_case_is_approved_only_with_the_photo(case, action):
     command = one_step_decision.decide_at_once if action == "accept_and_approve" else case_actions.act_on_case
     with pytest.raises(InvalidInput) as refused:
-        case.do(command, case.number, action, actor=OFFICER, details={"with_photo": True}, versions="*")
+        case.do(command, case.number, action, actor=OFFICER, versions="*")
     assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == [("/documents/photo", "printed")]
     assert case.read_case()["case"]["status"] == "accepted"
     case.take_photo()
-    case.do(command, case.number, action, actor=OFFICER, details={"with_photo": True}, versions="*")
+    case.do(command, case.number, action, actor=OFFICER, versions="*")
     assert case.do(results.get_result, case.number, None)["photo"]
 
 
@@ -77,7 +77,7 @@ def test_the_draft_has_the_photo_that_is_printed(case):
     case.take_photo(NOW - timedelta(minutes=5))
     newer = case.take_photo()
     assert case.do(get_result_draft, case.number, actor=OFFICER)["photo"] == newer
-    case.do(case_actions.act_on_case, case.number, "approve", actor=OFFICER, details={"with_photo": True}, versions="*")
+    case.do(case_actions.act_on_case, case.number, "approve", actor=OFFICER, versions="*")
     assert case.do(results.get_result, case.number, None)["photo"] == newer
 
 
@@ -153,17 +153,17 @@ def test_for_a_photo_that_turns_out_to_be_damaged_another_one_is_asked_for(case)
     assert case.find_damaged(damaged, "image-size") == "clean", "only a damaged picture cannot be printed for ever"
     assert case.find_damaged(damaged) == "refused"
     with pytest.raises(InvalidInput):
-        case.act("approve", OFFICER, details={"with_photo": True})
+        case.act("approve", OFFICER)
     case.do(photos.ask_for_photo, case.number, actor=OFFICER)
     case.take_photo()
-    case.act("approve", OFFICER, details={"with_photo": True})
+    case.act("approve", OFFICER)
     printed = case.do(result_commands.download_result, KEYS, case.number, "en", None)
     assert printed["photo"]["id"] != damaged
 
 
 def test_a_certificate_is_never_made_without_the_photo_that_it_had(case):
     photo = case.take_photo()
-    case.act("approve", OFFICER, details={"with_photo": True})
+    case.act("approve", OFFICER)
     case.find_damaged(photo)
     printed = case.do(result_commands.download_result, KEYS, case.number, "en", None)
     assert printed["photo"]["id"] == photo, "the gateway finds again that it cannot be printed"

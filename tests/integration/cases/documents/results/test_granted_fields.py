@@ -70,7 +70,7 @@ class GrantDriver(Driver):
 
     def approved(self, item=REFUND, at=NOW, **granted):
         number = self.accepted(item)
-        self.act(number, "approve", at=at, granted=granted)
+        self.approve_anyway(number, at=at, granted=granted)
         return number
 
     def read(self, number):
@@ -228,7 +228,7 @@ def test_the_refunded_sum_is_on_every_form_of_the_result(office):
 def test_a_wrong_answer_is_named_and_approves_nothing(office, granted, wrong):
     number = office.accepted()
     assert office.approval_errors(number, granted=granted) == wrong
-    office.act(number, "approve", granted={"amount": "0.50"})
+    office.approve_anyway(number, granted={"amount": "0.50"})
 
 
 def test_a_decision_in_one_go_takes_what_is_granted(office):
@@ -277,7 +277,7 @@ def test_the_office_may_set_the_expiry_date(cases_database):
     assert office.approval_errors(number, granted={"valid_until": "2026-03-01"}) == [
         ("/granted/valid_until", "formatMinimum")
     ]
-    office.act(number, "approve", granted={"valid_until": "2026-03-02"})
+    office.approve_anyway(number, granted={"valid_until": "2026-03-02"})
     result = office.read(number)
     assert (result["valid_until"], result["granted"]) == ("2026-03-02", {})
     assert office.read(office.approved(LICENCE))["valid_until"] == date(2027, 3, 2).isoformat()
@@ -304,7 +304,7 @@ def test_a_certificate_that_is_valid_again_keeps_the_last_day_that_was_granted(d
 def test_a_late_approval_of_an_older_application_changes_no_last_day_that_was_granted(dated):
     older = dated.accepted(LICENCE)
     newer = dated.approved(LICENCE, valid_until="2027-01-01")
-    dated.act(older, "approve", granted={"valid_until": "2030-01-01"}, newer="keep")
+    dated.approve_anyway(older, granted={"valid_until": "2030-01-01"}, newer="keep")
     result = dated.read(newer)
     assert (result["status"], result["valid_until"]) == ("valid", "2027-01-01")
 
@@ -351,7 +351,7 @@ def test_each_year_begins_a_series_and_a_case_keeps_its_number(cases_database):
     for action in ("reopen", "refuse", "reopen"):
         office.act(first, action, OFFICER, versions="*")
     later = datetime(2027, 1, 4, 2, 0, tzinfo=UTC)
-    office.act(first, "approve", at=later, granted={"amount": "2.00"})
+    office.approve_anyway(first, at=later, granted={"amount": "2.00"})
     result = office.read(first)
     assert (result["granted"]["amount"], result["granted"]["notice_number"][-7:]) == ("2.00", "-2026-1")
     assert office.read(office.approved(at=later, amount="1.00"))["granted"]["notice_number"].endswith("-2027-1")
@@ -393,7 +393,7 @@ def test_a_renewal_loses_no_day_although_it_replaces_nothing(cases_database):
         filing = application_checks.prepare_filing(office.catalogue, office.citizen, application)
         number = office.do(submission.submit_case, filing)["number"]
         office.act(number, "accept", CLERK)
-        office.act(number, "approve", at=at)
+        office.approve_anyway(number, at=at)
         return office.read(number)["valid_until"]
 
     first, in_time = office.approved(LICENCE), datetime(2027, 2, 10, 2, 0, tzinfo=UTC)
@@ -427,7 +427,7 @@ def test_a_payment_statement_shows_no_validity(office, result, has_validity):
 @pytest.mark.parametrize(("typed", "stored"), [("6123.4", "6123.40"), ("0100", "100.00"), ("8642.5", "8642.50")])
 def test_amounts_are_normalized(office, typed, stored):
     number = office.accepted(total_amount="8642.5")
-    office.act(number, "approve", granted={"amount": typed})
+    office.approve_anyway(number, granted={"amount": typed})
     result = office.read(number)
     printed = {each["name"]: each["value"] for each in result["fields"]}
     assert (result["granted"]["amount"], printed["amount"], printed["total_amount"]) == (stored, stored, "8642.50")
@@ -478,7 +478,7 @@ def test_only_one_of_concurrent_approvals_gets_the_credit_code(office):
 
     def approve(number):
         with suppress(InvalidInput):
-            office.act(number, "approve", granted={"credit_code": code})
+            office.approve_anyway(number, granted={"credit_code": code})
             return number
 
     with ThreadPoolExecutor(len(numbers)) as officers:
@@ -519,7 +519,7 @@ def found_by(office, search, actor=OFFICER):
 def test_staff_find_a_case_by_every_number_of_its_result(office):
     invoice, code = new_invoice_number(), new_credit_code()
     refund, licence = office.accepted(invoice_number=invoice), office.approved(LICENCE, credit_code=code)
-    office.act(refund, "approve", granted={"amount": "6123.40"})
+    office.approve_anyway(refund, granted={"amount": "6123.40"})
     result = office.read(refund)
     for search in (result["number"], f"No. {refund}-1", result["code"], result["granted"]["notice_number"], invoice):
         assert found_by(office, search) == [refund], search
@@ -601,7 +601,7 @@ def test_duplicates_are_listed_when_a_field_becomes_unique(office, upgrade, monk
 def test_a_printed_number_is_found_without_its_label(office):
     digits = str(uuid.uuid4().int % 10**12 + 10**12)
     number = office.accepted(invoice_number=f"NO00{digits}")
-    office.act(number, "approve", granted={"amount": "1.00"})
+    office.approve_anyway(number, granted={"amount": "1.00"})
     assert found_by(office, f"00{digits}") == found_by(office, digits) == [number]
 
 
@@ -615,7 +615,7 @@ def test_a_case_with_a_duplicate_serial_number_gets_a_new_one(office, upgrade, m
     upgrade.run(older, newer)
     assert upgrade.findings(f"{newer} / {older}") == ["numbers-doubled"]
     reopen(office, newer, later)
-    office.act(newer, "approve", at=later, granted={"amount": "1.00"})
+    office.approve_anyway(newer, at=later, granted={"amount": "1.00"})
     assert office.read(newer)["granted"]["notice_number"] != given
 
 

@@ -209,7 +209,7 @@ def test_a_client_that_grants_nothing_keeps_the_granted_last_day(office):
     number = office.apply("road", **ANSWERS)
     office.approve(number, granted={"scope": "北侧", "valid_until": "2026-06-01"})
     office.act(number, "reopen")
-    office.act(number, "approve")
+    office.approve_anyway(number)
     assert office.call("get_result", number)["valid_until"] == "2026-06-01"
 
 

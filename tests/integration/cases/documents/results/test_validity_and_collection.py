@@ -83,7 +83,7 @@ def test_the_day_that_an_officer_enters_is_the_only_last_day(cases_database):
     asks = {"q1": {"title": "有效期至", "kind": "date"}}
     permit = Permit(cases_database, CERTIFICATE | {"valid_months": 12, "asks": asks})
     assert permit.refused("approve", granted={"q1": "2026-03-01"}) == {"formatMinimum": "2026-03-02"}
-    permit.act("approve", granted={"q1": "2035-01-31"})
+    permit.approve_anyway(granted={"q1": "2035-01-31"})
     assert permit.printed()["valid"] == "有效期至：2035年1月31日"
     assert "有效期至" not in dict(permit.printed()["rows"])
 
@@ -97,7 +97,7 @@ def test_the_annex_and_the_text_of_other_are_printed_and_never_public(cases_data
         asks={"货物": {"use": OTHER | {"public": True, "several": True}, "plants": plants}},
         example={"use": ["fruit", "other"], "use_other": "绿化", "plants": [row]},
     )
-    permit.act("approve")
+    permit.approve_anyway()
     data = permit.printed()
     assert data["rows"][1:] == [("类别", "水果、其他（绿化）"), ("植物", "共 1 项，见附页")]
     document = pdf.render(data, templates.RESULT)
@@ -111,7 +111,7 @@ def test_the_annex_and_the_text_of_other_are_printed_and_never_public(cases_data
 
 def test_people_are_asked_to_come_when_the_office_says_so(cases_database):
     permit = Permit(cases_database, {"name": "居民身份证", "collection": "announced"})
-    permit.act("approve")
+    permit.approve_anyway()
     before = permit.printed()
     assert before["service"] == "养犬登记"
     assert permit.to_fetch() == []
@@ -167,7 +167,7 @@ def test_a_guide_that_a_city_publishes_announces_collection(cases_database):
 def test_the_document_says_that_a_person_holds_it_who_has_typed_a_company(cases_database, fields, title):
     result = CERTIFICATE | {"fields": fields}
     permit = Permit(cases_database, result, audience="organisation", applicant=["company_name", "credit_code"])
-    permit.act("approve")
+    permit.approve_anyway()
     first, *others = permit.printed()["rows"]
     assert first == (title, "李桂芳")
     assert "李桂芳" not in str(others)

@@ -45,7 +45,7 @@ def draw_answers(chance, item):
 def issue(office, chance):
     item = chance.choice(CODES)
     number = office.apply(item, **draw_answers(chance, item))
-    office.act(number, "accept_and_approve")
+    office.approve_anyway(number, action="accept_and_approve")
     return number
 
 

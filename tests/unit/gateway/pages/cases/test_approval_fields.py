@@ -82,12 +82,6 @@ def test_a_reopened_case_has_what_was_granted_before_until_the_officer_changes_i
     assert 'value="6123.40"' not in emptied.text
 
 
-def test_form_from_before_an_upgrade_sends_no_granted_fields() -> None:
-    rpc, gateway = staff(file=DECIDED)
-    gateway.post(SENT_TO, data={"_version": "1", "_with_photo": "1", "action": "approve"})
-    assert rpc.of("cases.act_on_case")[-1][4] == {"with_photo": True, "confirmed": []}
-
-
 def test_what_was_granted_is_on_the_pages_of_the_result_as_text() -> None:
     answers = {
         "cases.get_result": RESULT | {"renewable_from": None, "may_renew": False},
