@@ -8,7 +8,7 @@ import pytest
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
-from services.cases.casework import case_actions, case_file, joint_case_file, one_step_decision
+from services.cases.casework import case_actions, case_file, joint_case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import contact_details
 from services.cases.core.account_merge import MovedCases
@@ -31,6 +31,7 @@ from services.cases.filing.joint.commands import act_on_joint_case
 from services.cases.filing.submission import submit_case
 from tests.support.cases.bundles import bundle_of, compiled
 from tests.support.cases.draft_filing import submit_draft
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import opened
 
 COMPANY = {"name": "青竹公司", "credit_code": "91350100M000100Y43", "address": "", "representative": ""}
@@ -124,7 +125,7 @@ def test_a_colleagues_renewal_is_about_the_same_employee(first, second, officer)
     draft = first.begin(**worker)
     first.upload(draft, "card")
     number = first(submit_draft, draft)["number"]
-    officer(one_step_decision.act_or_decide, number, "accept_and_approve", versions="*")
+    officer(act_as_staff, number, "accept_and_approve", versions="*")
     later = datetime.now(UTC) + timedelta(days=360)
     renewal = second(renew_certificate, f"{number}-1", second.account, now=later)["draft"]
     assert second.form(renewal).items() >= worker.items()
@@ -200,7 +201,7 @@ def test_reuse_and_renewal_offer_only_ones_own_uploads(first, second, officer):
     first.upload(draft, "card")
     plan = second.upload(draft, "plan")
     number = first(submit_draft, draft)["number"]
-    officer(one_step_decision.act_or_decide, number, "accept_and_approve", versions="*")
+    officer(act_as_staff, number, "accept_and_approve", versions="*")
     assert list(first(list_earlier_files, {"draft": first.begin()})) == ["card"]
     certificate = second(get_result, number)["number"]
     renewal = second(renew_certificate, certificate, second.account, now=datetime.now(UTC) + timedelta(days=360))

@@ -16,7 +16,7 @@ from onehall.contracts.errors import (
     NotPermitted,
     TooManyDrafts,
 )
-from services.cases.casework import case_actions, case_file, one_step_decision
+from services.cases.casework import case_actions, case_file
 from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
@@ -40,6 +40,7 @@ from services.cases.filing.drafts.renewal import renew_certificate
 from services.cases.lists import queries as lists
 from services.cases.lists.my_cases import queries as overview
 from tests.support.cases.draft_filing import submit_draft
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import opened
 
 CODE, NAME = "91350100M000100Y43", "青竹餐饮有限公司"
@@ -98,7 +99,7 @@ def number(do, handler):
 def test_a_colleague_takes_over_and_the_company_gets_the_certificate(do, handler, number):
     do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
     do(handler, case_actions.act_on_case, number, "correct")
-    do(OFFICER, one_step_decision.act_or_decide, number, "accept_and_approve", versions="*")
+    do(OFFICER, act_as_staff, number, "accept_and_approve", versions="*")
     assert [each["named"] for each in do(handler, list_certificates, None, None)["items"]] == [NAME]
     with pytest.raises(NotFound):
         do(Actor("a", "web"), case_file.get_case, number)
@@ -186,7 +187,7 @@ def test_verifying_names_the_company_only_if_it_holds_the_certificate(do, handle
     person = Actor("a", "web", scopes=("cases",), acr=2)
     own = do(person, submission.submit_case, filing_of(person, "food", {}), account=A | {"company": None})["number"]
     for actor, case in ((handler, number), (person, own)):
-        do(OFFICER, one_step_decision.act_or_decide, case, "accept_and_approve", versions="*")
+        do(OFFICER, act_as_staff, case, "accept_and_approve", versions="*")
         verified = do(person, verify, ResultKeys("k" * 43), do(actor, get_result, case)["code"])
         assert (verified["holder"] == NAME) is actor.is_company
         for view in (verified, do(actor, get_result, case)):
@@ -194,7 +195,7 @@ def test_verifying_names_the_company_only_if_it_holds_the_certificate(do, handle
 
 
 def test_a_renewal_has_the_companys_new_name_and_nothing_of_a_colleague(do, handler, number):
-    do(OFFICER, one_step_decision.act_or_decide, number, "accept_and_approve", versions="*")
+    do(OFFICER, act_as_staff, number, "accept_and_approve", versions="*")
     renamed, later = B | {"company": FACTS | {"name": "翠竹餐饮有限公司"}}, datetime.now(UTC) + timedelta(days=360)
     draft = do(handler, renew_certificate, do(handler, get_result, number)["number"], renamed, now=later)["draft"]
     assert do(handler, get_draft, draft)["draft"]["form"] == FORM | {"company_name": "翠竹餐饮有限公司"}
@@ -252,7 +253,7 @@ def test_an_imported_business_service_begins_with_the_company_but_needs_none():
 @pytest.mark.no_retry
 @pytest.mark.parametrize("read", [case_file.get_case, case_file.get_case_file, case_file.get_history, get_result])
 def test_only_a_handler_of_the_service_reads_the_case(do, handler, number, read):
-    do(OFFICER, one_step_decision.act_or_decide, number, "accept_and_approve", versions="*")
+    do(OFFICER, act_as_staff, number, "accept_and_approve", versions="*")
     assert do(replace(handler, mandate=Mandate(items=("road", "food"))), read, number)
     of_other_service, ex_member = replace(handler, mandate=Mandate(items=("road",))), Actor("a", "web")
     for actor in (of_other_service, ex_member, replace(OFFICER, represents=(handler.subject,))):

@@ -2,10 +2,14 @@
 
 import copy
 import uuid
-from functools import partial
+from dataclasses import replace
 
+from chassis.util import clock
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
+from services.cases.core.store import load_case
+from services.cases.documents.attachments.begin_upload import begin_attachment
+from services.cases.documents.attachments.commands import receive_part
 from tests.support.factories.id_numbers import new_credit_code
 
 _TICKS = {"amountOrNoSum": "no_sum", "personOrNobody": "concerns_nobody", "draftChecked": "checked"}
@@ -29,7 +33,7 @@ class AskedApproval:
         """Repeat the call while its refusal has a fault that can be answered. One that comes again cannot."""
         while True:
             try:
-                return call(details=self.details or None)
+                return call(self.details or None)
             except InvalidInput as refusal:
                 faults = [fault for fault in refusal.faults if fault["rule"] in self.driver.supplies]
                 if not faults or any(fault in self.answered for fault in faults):
@@ -50,7 +54,7 @@ class AskedApproval:
         elif pointer.startswith("/granted/") and rule == "required":
             self._grant(pointer.removeprefix("/granted/"))
         elif rule == "printed":
-            hand_in_photo(self.driver, self.number, value, self.at)
+            self._upload_photo(value)
         elif rule in ("choose", "shorter"):
             self.details["newer"] = "keep"
         elif rule == "withholdingNeeded":
@@ -64,24 +68,29 @@ class AskedApproval:
             self.details["result"] = {"digest": self._call("get_result_draft", self.number)["digest"]}
         self.details["result"][name] = value
 
+    def _upload_photo(self, document):
+        with self.driver.transaction(at=self.at or self.driver.now or clock.now()) as tx:
+            hand_in_photo(tx, self.number, document)
+
     def _grant(self, name):
         file = self._call("get_case_file", self.number)
         field = file["item"]["result"]["granted"]["properties"][name]
         self.details.setdefault("granted", {})[name] = file.get("granted_before", {}).get(name) or _make_value(field)
 
 
-def hand_in_photo(driver, number, document="photo", at=None):
+def hand_in_photo(tx, number, document="photo"):
     """Let the applicant upload a picture that passes its checks."""
-    (applicant,) = driver.sql("SELECT applicant FROM cases WHERE number = :number", number=number)
-    call = partial(driver.call, actor=Actor(applicant, "web", acr=3), at=at)
-    file = call("begin_attachment", {"number": number}, document, "photo.jpg", 1000)["id"]
+    own = replace(tx, actor=Actor(load_case(tx.session, number).applicant, "web", acr=3))
+    file = begin_attachment(own, {"number": number}, document, "photo.jpg", 1000)["id"]
     checked = {"media_type": "image/jpeg", "sha256": uuid.uuid4().hex * 2}
-    call("receive_part", file, 0, f"{0:012}-{0:016}", 1000, True, checked)
+    receive_part(own, file, 0, f"{0:012}-{0:016}", 1000, True, checked)
 
 
 def _make_value(field):
     if field.get("format") == "credit-code":
         return new_credit_code()
+    if "x-not-after" in field:
+        return "2026-01-05"
     if field.get("format") == "date" and not field.get("examples"):
         return _LAST_DAY
     if field.get("examples") and not field.get("x-unique"):

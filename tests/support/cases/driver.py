@@ -28,6 +28,7 @@ from services.cases.core.handling import deadline_timers
 from services.cases.service import CasesService
 from tests.support.cases.asked_approval import EVERYTHING, ROUTINE, AskedApproval
 from tests.support.cases.city import Replica, make_settings
+from tests.support.cases.staff_actions import send_as_staff
 from tests.support.cases.transactions import ID_NUMBER, SHIPPED, opened, transaction
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
@@ -118,12 +119,18 @@ class Driver:
         `note`, `form`, `versions`, `account` and a whole `details` go to the entrypoint.
         """
         options = _pop(details, "note", "form", "versions", "account", "details")
-        options = {"note": self.note, "versions": self.versions, "details": details or None} | options
-        send = partial(self.call, "act_on_case", number, action, **options, actor=actor or self.officer, at=at)
-        sent = options["details"] or {}
-        if not action.endswith("approve") or ("result" in sent and self.supplies != EVERYTHING):
-            return send()
-        return AskedApproval(self, number, actor or self.officer, at, sent).send(send)
+        versions = "*" if action in DECISIONS else self.versions
+        options = {"note": self.note, "versions": versions, "details": details or None} | options
+        sent = options.pop("details")
+        call = partial(self.call, "act_on_case", number, action, **options, actor=actor or self.officer, at=at)
+
+        def send(details):
+            return send_as_staff(lambda answered: call(details=answered), details)
+
+        has_own_result = "result" in (sent or {}) and self.supplies != EVERYTHING
+        if not action.endswith("approve") or has_own_result:
+            return send(sent)
+        return AskedApproval(self, number, actor or self.officer, at, sent or {}).send(send)
 
     def approve_anyway(self, number, *arguments, action="approve", **details):
         """Call `act` as an officer who supplies whatever a refusal asks for, and confirms every warning.

@@ -9,6 +9,7 @@ from services.cases.core import store as cases
 from services.cases.documents.evidence import applicant_decisions, consent, corrected_form_recheck
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import queries as evidence_queries
+from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.cases.shared_evidence import (
     CATALOGUE,
@@ -72,7 +73,7 @@ class Family(Birth):
             return cases.load_form(transaction(session), number or self.case)
 
     def act_on(self, action, actor, at=NOW, number=None, **options):
-        return self.act(number or self.case, action, actor, at, **options)
+        return self.given(supplies=EVERYTHING).act(number or self.case, action, actor, at, **options)
 
     def correct(self, number=None, at=NOW, **answers):
         """Let staff ask for a correction, and let the applicant make it."""

@@ -8,6 +8,7 @@ from onehall.contracts.actors import Actor
 from services.cases.casework import joint_case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.filing.joint import commands as joint_commands
+from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import NOW, Driver
 from tests.support.cases.transactions import transaction
 
@@ -46,7 +47,7 @@ class Birth(Driver):
 
     def act_on_part(self, item, action, actor=None, **options):
         part = self.parts()[item]
-        self.act(part["number"], action, actor or OFFICERS[part["department"]], **options)
+        self.given(supplies=EVERYTHING).act(part["number"], action, actor or OFFICERS[part["department"]], **options)
 
     def decide(self, item, action="approve"):
         self.act_on_part(item, "accept")

@@ -18,6 +18,7 @@ from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence.source_requests_and_history import LEFT, LIMIT
 from services.cases.documents.evidence_sources import agreement_commands
 from services.cases.documents.evidence_sources.agreements import Terms
+from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import NOW, Driver
 from tests.support.cases.transactions import ID_NUMBER, transaction
 
@@ -165,7 +166,7 @@ class Birth(Driver):
 
     def act_on_part(self, item, *actions, actor=None, at=NOW):
         for action in actions:
-            self.act(self.numbers()[item], action, actor or OFFICERS[item], at)
+            self.given(supplies=EVERYTHING).act(self.numbers()[item], action, actor or OFFICERS[item], at)
 
     def history(self, item):
         query = text("SELECT event FROM case_history WHERE number = :number AND event LIKE 'case.evidence%' ORDER BY 1")

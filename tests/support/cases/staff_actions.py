@@ -4,6 +4,7 @@ from chassis.domain.confirmed_warnings import list_unconfirmed
 from onehall.contracts.action_warnings import DAY_OFF, NOTHING_LISTED, SAME_DAY, SAME_TIME
 from onehall.contracts.errors import InvalidInput
 from services.cases.casework.one_step_decision import act_or_decide
+from tests.support.cases.asked_approval import hand_in_photo
 
 _ROUTINE_WARNINGS = {NOTHING_LISTED, DAY_OFF, SAME_DAY, SAME_TIME}
 
@@ -24,7 +25,30 @@ def send_as_staff(send, details=None):
 
 def act_as_staff(tx, number, action, *, details=None, **options):
     """Do an action in an open transaction."""
+    if action.endswith("approve"):
+        return _approve(tx, number, action, details or {}, options)
     return send_as_staff(lambda sent: act_or_decide(tx, number, action, details=sent, **options), details)
+
+
+def _approve(tx, number, action, details, options):
+    """The applicant hands in a missing photo. Unless the test passes `confirmed`, the officer confirms everything."""
+
+    def send(sent):
+        with tx.session.begin_nested():
+            return act_or_decide(tx, number, action, details=sent, **options)
+
+    try:
+        return send_as_staff(send, details or None)
+    except InvalidInput as error:
+        photos = [fault["value"] for fault in error.faults if fault["rule"] == "printed"]
+        warnings = list_unconfirmed(error)
+        if photos:
+            hand_in_photo(tx, number, *photos)
+        elif warnings and "confirmed" not in details:
+            details = details | {"confirmed": warnings}
+        else:
+            raise
+    return _approve(tx, number, action, details, options)
 
 
 def _answer(error):

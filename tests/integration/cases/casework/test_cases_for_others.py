@@ -183,17 +183,18 @@ def test_staff_read_that_the_account_is_implausible(office):
     assert translate("doubt.no-number") in office.open(number).text
 
 
-def test_a_client_that_sends_no_result_confirms_no_payment_for_another_person(office):
+def test_a_program_confirms_a_payment_for_another_person(office):
     number = file(office, "benefit", {"relation": "adult"}, full_name="赵四", id_number=new_id_number())
     program = replace(office.officer, client="registry-office")
     assert office.approve(number, program, payment=PAYMENT, concerns_nobody=True) == {"/confirmed": "confirm"}
-    assert office.act(number, "accept_and_approve", program, confirmed=[])["decision"] == "approved"
+    assert office.act(number, "accept_and_approve", program, confirmed=["other-person"])["decision"] == "approved"
 
 
-def test_such_a_client_confirms_no_decision_for_a_newborn(office):
+def test_a_program_confirms_the_decision_for_a_newborn(office):
     number = file(office, "permit", {"relation": "child", "person": {"name": "陈宝"}})
     program = replace(office.officer, client="registry-office")
-    assert office.act(number, "accept_and_approve", program, confirmed=[])["decision"] == "approved"
+    with pytest.raises(InvalidInput, match="no-holder"):
+        office.act(number, "accept_and_approve", program)
 
 
 def test_a_survivor_holds_a_certificate_that_replaces_none_of_theirs(office):
@@ -240,10 +241,9 @@ def test_a_result_with_an_account_but_no_amount_is_checked_in_a_service_of_unkno
     assert warning in office.press(second, {"result.no_sum": "1"}).text
 
     program = replace(office.officer, client="own-system")
-    with pytest.raises(InvalidInput):
-        office.act(second, "accept_and_approve", program, confirmed=["all-warnings"])
     result = {"digest": office.draft(second, program)["digest"], "no_sum": True}
-    assert office.act(second, "accept_and_approve", program, result=result)["unconfirmed"] == [warning]
+    with pytest.raises(InvalidInput, match=warning):
+        office.act(second, "accept_and_approve", program, result=result)
 
 
 @pytest.mark.parametrize("item", ["benefit", "unknown"])

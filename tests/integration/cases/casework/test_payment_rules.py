@@ -6,10 +6,9 @@ from datetime import timedelta
 from itertools import count
 
 import pytest
-from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.errors import InvalidInput
+from tests.support.cases.grounds import stored_as_unconfirmed
 from tests.support.cases.result_drafts import SUPERVISOR, Office, service
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_id_number
@@ -60,9 +59,9 @@ class PayingOffice(Office):
         result = {"digest": draft["digest"], "payment": payment}
         if draft["asks"]["concerned"] == "required":
             result["concerns_nobody"] = True
-        warnings = self.refusals(number, action, confirmed=["all-warnings"], result=result)
+        warnings = self.refusals(number, action, result=result)
         if warnings:
-            self.act(number, action, confirmed=["all-warnings", *warnings], result=result)
+            self.act(number, action, confirmed=warnings, result=result)
         return warnings
 
     def refusals(self, number, action="accept_and_approve", actor=None, **details):
@@ -73,7 +72,7 @@ class PayingOffice(Office):
         return []
 
     def stop_program(self, number):
-        """Approve as a client that asks for no warnings. Return those that stop it."""
+        """Approve as a program that confirms no warning. Return those that stop it."""
         return self.refusals(number, actor=PROGRAM)
 
     def read_line(self, number, earlier):
@@ -125,10 +124,10 @@ def test_services_of_one_benefit_compare_their_invoices_under_any_name(office):
     assert office.stop_program(office.claim("bill", bill=receipt)) == [f"repeat:{first}"]
 
 
-def test_only_a_granted_invoice_stops_a_client(office):
+def test_the_same_invoice_stops_a_client(office):
     receipt = new_receipt()
     first, second = office.claim("invoice", receipt=receipt), office.claim("invoice", receipt=receipt)
-    assert office.stop_program(first) == []
+    assert office.stop_program(first) == [f"repeat:{second}"]
     assert office.stop_program(second) == [f"repeat:{first}"]
     assert office.refusals(second, actor=PROGRAM, confirmed=[f"repeat:{first}"]) == []
 
@@ -188,24 +187,14 @@ def test_somebody_whom_a_relative_has_named_without_a_number_is_not_paid_automat
 def test_the_same_death_stops_a_client_in_any_service_of_the_benefit(office):
     father = somebody("deceased")
     assert office.stop_program(first := office.claim("death", father)) == []
-    assert office.stop_program(office.claim("death", somebody("deceased"))) == []
     office.become("孙小梅")
     assert office.stop_program(office.claim("funeral", father)) == [f"granted-before:{first}"]
 
 
-def test_a_name_stops_no_client(office):
+def test_the_name_of_the_dead_is_enough_for_a_warning(office):
     father = somebody("deceased", has_number=False)
-    assert [office.stop_program(office.claim("death", father)) for _ in range(2)] == [[], []]
-
-
-@pytest.mark.parametrize("for_whom", [SELF, None])
-def test_only_the_number_of_the_person_paid_for_stops_a_client(office, for_whom):
-    husband = office.form["id_number"]
-    office.pay(office.claim("person", for_whom))
-    office.become("李小梅")
-    assert office.stop_program(hers := office.claim("person", for_whom, spouse=husband)) == []
-    assert office.stop_program(office.claim("person", somebody("child"))) == []
-    assert f"granted-before:{hers}" in office.stop_program(office.claim("person", for_whom, spouse=husband))
+    assert office.stop_program(first := office.claim("death", father)) == []
+    assert office.stop_program(office.claim("death", father)) == [f"granted-before:{first}"]
 
 
 def test_two_lists_are_compared_and_each_shared_person_is_named_once(office):
@@ -281,16 +270,12 @@ def test_a_first_claim_reads_no_other_case(office):
     assert not any("FROM results WHERE number = ANY" in statement for statement in statements)
 
 
-def test_what_a_client_has_not_confirmed_stays_on_the_case_and_reaches_supervisors(office):
-    with office.database.transaction() as session:
-        feature_gates.add(session, "1.0.0")
+def test_stored_unconfirmed_warnings_stay_on_the_case_for_the_office_only(office):
     first, second = office.claim("aid"), office.claim("aid")
-    assert office.stop_program(first) == office.stop_program(second) == []
+    with stored_as_unconfirmed(f"granted-before:{first}"):
+        office.pay(second)
     assert office.call("get_case", second, actor=PROGRAM)["unconfirmed"] == [f"granted-before:{first}"]
     assert first in re.findall(r'(?s)id="unconfirmed".*?</div>', office.open(second).text)[0]
-    with office.database.transaction() as session:
-        notices = session.execute(text("SELECT body FROM outbox WHERE body LIKE '%work.payment-unconfirmed%'"))
-        assert [second in body for body in notices.scalars() if first in body or second in body] == [True]
     assert first not in str([office.call(query, second) for query in ("get_case", "get_case_file")])
 
 

@@ -131,7 +131,7 @@ def test_the_officer_of_the_previous_step_cannot_get_or_decide_the_case(cases_da
     assert office.act("approve", eve)["decision"] == "approved"
 
 
-def test_a_client_that_knows_no_visit_approves_only_by_another_officer(cases_database):
+def test_nobody_approves_before_the_visit(cases_database):
     office = ServedCase(cases_database, steps=FOUR_EYES[1:], handling="visit")
     with pytest.raises((NotPermitted, ActionNotAllowed)):
         office.act("accept_and_approve")
@@ -139,7 +139,7 @@ def test_a_client_that_knows_no_visit_approves_only_by_another_officer(cases_dat
     with pytest.raises(NotPermitted, match=ANOTHER_OFFICER):
         office.act("approve")
     assert office.refused("approve", office.eve, confirmed=[]).keys() == {"visitRecorded"}
-    assert office.act("approve", office.eve)["decision"] == "approved"
+    assert office.refused("approve", office.eve).keys() == {"visitRecorded"}
 
 
 def test_a_departments_system_follows_the_same_rules(office):

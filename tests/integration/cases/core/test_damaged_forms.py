@@ -50,7 +50,7 @@ def issue(office, place):
 def list_warnings(office, number, **edits):
     result = {"digest": office.draft(number)["digest"], **edits}
     with pytest.raises(InvalidInput) as refusal:
-        office.act(number, "accept_and_approve", confirmed=["all-warnings"], result=result)
+        office.act(number, "accept_and_approve", result=result)
     return [fault["value"] for fault in refusal.value.faults if fault["rule"] == "confirm"]
 
 

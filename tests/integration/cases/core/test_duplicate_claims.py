@@ -34,6 +34,7 @@ from services.cases.filing.joint import commands as joint_commands
 from services.cases.lists.my_cases import at_counter
 from services.cases.lists.my_cases.queries import get_overview
 from services.cases.rules.counted_answers import normalize_answer
+from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.sql_counter import counting
@@ -60,7 +61,7 @@ class Claims(Driver):
 
     def decide(self, number, action, actor, **options):
         self.act(number, "accept", actor, **options)
-        self.act(number, action, actor, **options)
+        self.given(supplies=EVERYTHING).act(number, action, actor, **options)
 
     def duplicates(self, number, actor=OFFICER, **more):
         found = self.do(case_file.get_case, number, actor=actor, **more).get("repeats", [])
@@ -103,7 +104,7 @@ def test_a_duplicate_invoice_is_flagged_whoever_files_it(city, invoice):
 
 def list_warnings(city, number, confirmed):
     try:
-        city.act(number, "approve", OFFICER, details={"confirmed": confirmed})
+        city.act(number, "approve", OFFICER, details={"confirmed": confirmed, "granted": {"amount": "1.00"}})
     except InvalidInput as error:
         return [fault["value"] for fault in error.faults]
     return []

@@ -333,7 +333,7 @@ def test_the_case_file_prints_a_failed_step_and_only_a_reason_that_was_written_f
 @pytest.mark.slow
 def test_only_internal_records_have_a_warning_that_is_not_on_the_allowlist(cases_database, monkeypatch):
     repeat = "repeat:202603020000017"
-    monkeypatch.setattr(earlier_payments, "_check_repeats", lambda *_: [earlier_payments.Finding(repeat)])
+    monkeypatch.setattr(earlier_payments, "_check_repeats", lambda *_: [repeat])
     office = ServedCase(cases_database, steps=["审批"])
     office.act("accept_and_approve", confirmed=["unverified", repeat])
     package = fetch_package(office)
@@ -347,9 +347,9 @@ def test_only_internal_records_have_a_warning_that_is_not_on_the_allowlist(cases
     assert "repeat" not in json.dumps(own)
 
 
-def test_a_client_that_sends_no_confirmed_is_not_recorded_as_having_no_warnings(cases_database):
+def test_old_grounds_without_warnings_are_not_shown_as_having_none(cases_database):
     office = ServedCase(cases_database, steps=["审批"])
     office.act("accept_and_approve")
-    grounds = office.read_case()["result"]["grounds"]
+    grounds = office.read_case()["result"]["grounds"] | {"warnings": None}
     ((_, words),) = describe_grounds(grounds, "approved", CATALOGUES["zh-Hans"], str, str)
     assert words == "不详。部门系统批准时没有查询提示。"

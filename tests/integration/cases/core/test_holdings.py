@@ -306,10 +306,10 @@ def test_an_invoice_of_which_a_form_has_asked_only_a_part_is_not_another_one(cit
     full = ann.file(code, invoice="R1", series="044")
     grant, claim = (short, full) if older == "grant" else (full, short)
     city.grant(grant)
-    assert city.approve(claim, ["all-warnings"]) == [f"granted-before:{grant}"]
+    assert city.approve(claim) == [f"granted-before:{grant}"]
 
 
-def test_a_companys_claim_for_another_named_employee_stops_no_client(city):
+def test_a_companys_claim_for_another_named_employee_is_confirmed(city):
     result = PAYS["result"] | {"once_per": "person"}
     asks = {"职工": {"worker": "职工姓名"}}
     city.publish(guide("hiring", result=result, audience="any", asks=asks, named_by="worker"))
@@ -317,8 +317,7 @@ def test_a_companys_claim_for_another_named_employee_stops_no_client(city):
     program = replace(SUPERVISOR, client="registry-office")
     first, second = (employer.file("hiring", worker=name) for name in ("李小梅", "王秀英"))
     city.act(first, "accept_and_approve", program)
-    city.act(second, "accept_and_approve", program)
-    assert city.call("get_case", second, actor=program)["unconfirmed"] == [f"granted-before:{first}"]
+    assert city.approve(second, actor=program) == [f"granted-before:{first}"]
 
 
 def test_a_licence_that_release_0_9_has_indexed_is_not_read_again(city, monkeypatch):
@@ -350,16 +349,10 @@ def test_the_page_does_not_look_up_each_case_of_a_frequent_applicant(city, monke
     assert max(loops) < len(granted)
 
 
-def test_of_two_simultaneous_approvals_of_one_invoice_one_stops_its_client(city, monkeypatch):
-    def approve(number):
-        try:
-            city.act(number, "accept_and_approve", replace(SUPERVISOR, client="registry-office"))
-        except InvalidInput:
-            return False
-        return True
-
-    calls = [partial(approve, Person(city).file("refund", invoice="S1")) for _ in range(2)]
-    assert sorted(at_once(city, monkeypatch, earlier_payments, calls)) == [False, True]
+def test_two_open_claims_of_one_invoice_warn_of_each_other(city):
+    first, second = (Person(city).file("refund", invoice="S1") for _ in range(2))
+    assert city.approve(first) == [f"repeat:{second}"]
+    assert city.approve(second) == [f"repeat:{first}"]
 
 
 def test_the_page_shows_an_earlier_grant_and_asks_before_the_approval(city):
@@ -486,7 +479,11 @@ def test_only_services_that_pay_or_license_cost_statements(city, item, costs):
         return result, sum(any(word in statement for word in words) for statement in statements)
 
     number, of_filing = count(Person(city).file, item)
-    assert [of_filing, count(city.read_case, number)[1], count(city.approve, number)[1]] == costs
+    result = {"digest": city.call("get_result_draft", number, actor=city.officer)["digest"]}
+    if item == "aid":
+        result |= {"no_sum": True, "concerns_nobody": True}
+    approve = partial(city.act, number, "accept_and_approve", result=result)
+    assert [of_filing, count(city.read_case, number)[1], count(approve)[1]] == costs
 
 
 def test_the_page_of_a_first_licence_looks_its_holder_up_once(city):
@@ -619,7 +616,7 @@ def test_it_is_known_whether_earlier_grants_name_nobody(city):
         ("aid", "child", False, ["other-person"]),
         ("aid", "adult", True, ["other-person"]),
         ("aid", "deceased", False, []),
-        ("note", "child", False, []),
+        ("note", "child", False, ["other-person:form"]),
     ],
 )
 def test_an_officer_confirms_a_payment_for_another_living_person(city, item, relation, is_own_number, warnings):
@@ -678,17 +675,11 @@ def test_no_payment_is_automatic_without_its_person_or_into_a_strangers_account(
     assert city.approve(number) == ["other-person"]
 
 
-@pytest.mark.parametrize("sends", ["nothing", "confirmed", "result"])
-def test_a_released_client_is_told_of_a_new_finding_and_not_refused(city, sends):
+def test_a_program_is_warned_of_a_relatives_grant_and_the_applicant_does_not_learn_it(city):
     father, daughter = ("孙有福", new_id_number()), Person(city)
-    sons = city.grant(say_for_whom(city, Person(city).file("refund", invoice=f"{sends}1"), "deceased", *father))
-    hers = say_for_whom(city, daughter.file("refund", invoice=f"{sends}2"), "deceased", *father)
+    sons = city.grant(say_for_whom(city, Person(city).file("refund", invoice="son1"), "deceased", *father))
+    hers = say_for_whom(city, daughter.file("refund", invoice="daughter2"), "deceased", *father)
     program = replace(SUPERVISOR, client="registry-office")
-    assert city.approve(hers, ["all-warnings"], program) == [f"granted-before:{sons}"]
-    result = {"digest": city.call("get_result_draft", hers, actor=program)["digest"], "no_sum": True}
-    details = {"nothing": None, "confirmed": {"confirmed": []}, "result": {"result": result}}[sends]
-    for _ in ("first", "retry"):
-        request = {"details": details, "versions": "*", "idempotency_key": hers, "actor": program}
-        response = city.call("act_on_case", hers, "accept_and_approve", **request)
-        assert response["unconfirmed"] == [f"granted-before:{sons}"]
+    assert city.approve(hers, actor=program) == [f"granted-before:{sons}"]
+    city.grant(hers, program)
     assert sons not in json.dumps([city.read_case(hers, daughter.actor), city.history(hers, daughter.actor)])

@@ -97,7 +97,7 @@ class Hall(Driver):
         self.act(number, "correct", actor, form=self.example("asking", **answers), account=account)
 
     def approve(self, number, **details):
-        self.act(number, "accept_and_approve", OFFICER, details=details)
+        self.approve_anyway(number, OFFICER, action="accept_and_approve", details=details)
         return self.do(get_result, number, actor=OFFICER)
 
     def verify(self, result):
@@ -203,15 +203,16 @@ def test_the_officer_is_asked_about_the_employee_and_not_about_the_verified_memb
 
 @pytest.mark.parametrize(
     ("item", "typed", "warnings"),
-    [("silent", WORKER, ["employee"]), ("silent", {}, ["other-person"]), ("asking", WORKER, [])],
+    [("silent", WORKER, ["employee:form"]), ("silent", {}, ["other-person:form"]), ("asking", WORKER, [])],
     ids=["employee", "typing-error", "other-handler"],
 )
-def test_all_warnings_include_the_person_in_a_companys_form(hall, item, typed, warnings):
+def test_the_warnings_include_the_person_in_a_companys_form(hall, item, typed, warnings):
     typed = typed | {"id_number": new_id_number()}
     number = hall.file(item, hall.member, account=hall.verified(HANDLER), **HANDLER | typed)
     with opened(hall.database, actor=OFFICER, catalogue=CATALOGUE) as tx:
-        act_as_staff(tx, number, "accept_and_approve", details={"confirmed": ["all-warnings", *warnings]}, versions="*")
-    assert hall.do(case_file.get_case_file, number, actor=OFFICER)["result"]["grounds"]["warnings"] == warnings
+        act_as_staff(tx, number, "accept_and_approve", details={"confirmed": warnings}, versions="*")
+    kinds = hall.do(case_file.get_case_file, number, actor=OFFICER)["result"]["grounds"]["warnings"]
+    assert kinds == [warning.removesuffix(":form") for warning in warnings]
 
 
 @pytest.mark.parametrize("how", [{}, {"channel": "hall", "act": "clerk", "visitor": "member"}], ids=["web", "counter"])

@@ -18,6 +18,7 @@ from services.cases.documents.results import store as results
 from services.cases.documents.results.access import require_own
 from services.cases.documents.results.payee import find_payee
 from services.cases.filing.drafts.for_licence import begin_anew
+from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import Driver
 from tests.support.cases.for_whom import say_for_whom
 from tests.support.cases.transactions import ID_NUMBER
@@ -140,7 +141,7 @@ class Holder(Driver):
 
     def decide(self, number, action="approve"):
         self.act(number, "accept")
-        self.act(number, action)
+        self.given(supplies=EVERYTHING).act(number, action)
         return number
 
     def obtain(self, item, **answers):

@@ -162,7 +162,7 @@ def test_an_answer_that_the_approval_needs_can_be_requested_after_the_first_corr
     assert {thing.get("field") or thing["text"] for thing in again} == {"full_name", "employer", ACCOUNT_REQUEST}
     city.act(number, "request_correction", missing=[{"field": "employer"}])
     city.correct(number, city.example("stated"), confirmations=[FORM])
-    assert city.act(number, "accept_and_approve")["status"] == "closed"
+    assert city.act(number, "accept_and_approve", confirmed=["unread-form"])["status"] == "closed"
 
 
 def test_a_payment_warns_if_only_the_upload_says_whom_it_is_for(city):

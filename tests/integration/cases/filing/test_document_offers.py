@@ -272,8 +272,7 @@ def test_the_holder_of_several_certificates_chooses_a_valid_one(city):
     held = []
     for name in ("陈大山", "陈大山", "陈老汉"):
         number = ann.call("submit_application", "mine", ann.form | {"full_name": name}, account=ann.account)["number"]
-        for action in ("accept", "approve"):
-            city.replica.call("act_on_case", number, action, actor=OFFICER, versions="*")
+        city.approve_anyway(number, OFFICER, action="accept_and_approve")
         held.append(f"{number}-1")
     assert [choice["id"] for choice in ann.documents()["offers"][0]["choices"]] == [held[1], held[0]]
     pages = staff_client(city.replica, None, (), ann.subject)

@@ -31,7 +31,7 @@ from services.cases.core.offers import store
 from services.cases.item_editing.offer_lists import jobs, upload
 from tests.support.cases.city import Replica
 from tests.support.cases.damage import damaged_form
-from tests.support.cases.grounds import list_sources
+from tests.support.cases.grounds import list_sources, stored_as_unconfirmed
 from tests.support.cases.offers import (
     AMOUNT,
     AT_COUNTER,
@@ -570,7 +570,8 @@ def test_a_row_whose_warning_nobody_has_confirmed_is_not_on_the_sheet_to_pay(cit
     city.offer(ann)
     first = ann.file()["number"]
     again = city.offer(ann)
-    city.act(ann.file()["number"], "accept_and_approve", granted={"amount": "600"})
+    with stored_as_unconfirmed(f"granted-before:{first}"):
+        city.approve_anyway(ann.file()["number"], action="accept_and_approve", granted={"amount": "600"})
     download = open_pages(city, EDITOR).get(f"/department/offers/{again}/export.xlsx")
     [_], [_], [_, row] = read_workbook(download)
     assert first in row[3]

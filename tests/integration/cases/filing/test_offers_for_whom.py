@@ -91,7 +91,7 @@ def test_a_row_is_compared_with_the_name_of_the_person_whom_the_case_is_for(city
     city.offer(father)
     case = file(ann, {"relation": "deceased", "person": {"name": "王外人", "id_number": father.row["number"]}})
     with pytest.raises(InvalidInput) as error:
-        city.act(case["number"], "accept_and_approve", confirmed=[])
+        city.act(case["number"], "accept_and_approve", granted={"amount": "600"})
     assert "listed-name" in [fault["value"] for fault in error.value.faults]
 
 

@@ -169,7 +169,7 @@ class Family(RuleBasedStateMachine):
         if case["decision"] == "approved":
             assert claim.stated is None
             assert not self.ledger.list_paid_before(claim, is_automatic=True), "paid twice automatically"
-            self.record_grant(claim, [], [])
+            self.record_grant(claim, [])
         self.check_title(claim)
 
     def file_after_switching(self, user, form):

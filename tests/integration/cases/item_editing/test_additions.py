@@ -153,7 +153,7 @@ def test_cases_and_drafts_go_on_across_a_confirmation_and_its_undoing(office):
         office.act(number, "request_correction", missing=[{"field": "remark"}])
         # This client knows no added questions, and must not erase their answers.
         office.act(number, "correct", replace(office.citizen, client="city-app"), form=person | {"remark": "补充"})
-        office.act(number, "accept_and_approve", API_OFFICER)
+        office.approve_anyway(number, API_OFFICER, action="accept_and_approve")
     assert ["失业时间" in office.read_rows(number) for number in (earlier, later)] == [False, True]
 
 
@@ -243,12 +243,10 @@ def test_a_bundle_takes_only_pictures_for_the_chosen_photo_of_its_part(office, l
 
 
 @pytest.mark.parametrize("sent", [{}, {"confirmed": []}, {"confirmed": [], "granted": {}}])
-def test_a_client_that_sends_no_card_number_still_issues_a_decision(office, lost_card, sent):
+def test_no_client_approves_without_the_added_card_number(office, lost_card, sent):
     number = office.apply_for(lost_card, office.become_citizen("city-app"), ["m-0"])
     with pytest.raises(InvalidInput, match="/granted/licence_number"):
-        office.act(number, "accept_and_approve", API_OFFICER, confirmed=["all-warnings"], granted={})
-    office.act(number, "accept_and_approve", API_OFFICER, **sent)
-    assert office.call("get_result", number)["form"] == "decision"
+        office.act(number, "accept_and_approve", API_OFFICER, **sent)
 
 
 def test_the_application_stands_for_the_ticked_forms(office):

@@ -17,6 +17,7 @@ from services.cases.documents.results.particulars import Particulars, Payment
 from services.cases.lists.granted_cases import queries
 from tests.support.cases import offers
 from tests.support.cases.driver import CLERK, NOW, OFFICER, SUPERVISOR
+from tests.support.cases.grounds import stored_as_unconfirmed
 from tests.support.cases.results import ResultDriver
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import RESULTS
@@ -147,9 +148,8 @@ def test_a_day_ends_at_the_citys_midnight(office):
     assert [office.kinds(1), office.kinds(2)] == [["replaced"], ["correction"]]
 
 
-@pytest.mark.parametrize("amount", [None, "0"])
-def test_a_payment_without_an_amount_stands_apart(office, amount):
-    office.grant(amount)
+def test_a_payment_without_an_amount_stands_apart(office):
+    office.grant("0")
     assert office.kinds(0) == ["no-amount"]
 
 
@@ -285,7 +285,8 @@ def test_the_list_of_services_costs_one_statement(office):
 
 def test_a_payment_whose_warning_nobody_has_confirmed_is_to_be_checked(office):
     first = office.grant()
-    second = office.given(citizen=offers.Person(office).actor).grant()
+    with stored_as_unconfirmed(f"granted-before:{first}"):
+        second = office.given(citizen=offers.Person(office).actor).grant()
     book = download(offers.OfferDriver(office.database), office.officer, office.item, office.date(0), office.date(0))
     [new], [apart] = map(read_rows, book)
     assert (new["办件编号"], apart["办件编号"]) == (first, second)

@@ -15,6 +15,7 @@ from services.cases.catalogue.home_page import TTL_SECONDS, Popular
 from services.cases.lists.my_cases import at_counter as at_counter_queries
 from services.cases.lists.my_cases import commands as offers
 from services.cases.lists.my_cases import queries
+from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import CLERK, NOW, OFFICER, Driver
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
@@ -39,6 +40,8 @@ FETCHED = """
 
 class Person(Driver):
     """A citizen with cases. Its methods also act for the departments that work on them."""
+
+    supplies = EVERYTHING
 
     def act(self, number, action, at=NOW, **details):
         officer = replace(OFFICER, department=SHIPPED.get(self.item_of(number)).department)

@@ -73,7 +73,7 @@ class Mines(Driver):
 
     def issue(self):
         number = self.on("2026-03-01").file("mine")
-        self.on("2026-03-01").act(number, "accept_and_approve")
+        self.on("2026-03-01").approve_anyway(number, action="accept_and_approve")
         return number
 
     def correct(self, number, licence):

@@ -89,7 +89,7 @@ class Ponds(Driver):
 
     def issue(self, place="东塘", item="pond", **answers):
         number = self.accepted(item, q1=place, q2="草鱼", **answers)
-        self.act(number, "approve", granted={"licence_number": f"养{number}", "valid_until": LAST_DAY})
+        self.approve_anyway(number, granted={"licence_number": f"养{number}", "valid_until": LAST_DAY})
         return number
 
     def approve(self, item, about, confirmed=(), granted=None, **answers):
@@ -358,15 +358,13 @@ def test_a_program_that_names_no_licence_files_for_one_on_paper(office):
 
 
 @pytest.mark.parametrize("sent", [{}, {"granted": {}}])
-def test_a_program_that_sends_no_number_or_last_day_issues_a_decision_and_no_unlimited_licence(cases_database, sent):
+def test_an_approval_without_number_or_last_day_replaces_no_certificate(cases_database, sent):
     office = Ponds(cases_database, [FAMILY[0], service("pond-renew", LICENCE | {"effect": "renews", "asks": GRANTED})])
     held = office.issue()
     for number in (office.accepted("pond"), office.accepted("pond-renew", held)):
-        office.act(number, "approve", **sent)
-        result = office.do(get_result, number)
-        assert (result["form"], result["has_validity"]) == ("decision", False)
-        assert f"{number}-1" in office.choices("pond-renew")
-    assert office.statuses(held) == ["superseded"]
+        with pytest.raises(InvalidInput, match="/granted/valid_until"):
+            office.act(number, "approve", **sent)
+    assert office.statuses(held) == ["valid"]
 
 
 @pytest.mark.parametrize("validity", [{"valid_months": 60}, {"validity": {"until": "until"}}])

@@ -13,6 +13,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
+from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.cases.for_whom import say_for_whom
 from tests.support.factories.id_numbers import new_credit_code, new_id_number
@@ -116,7 +117,7 @@ class Stalls(Driver):
         return [warning for _, warning in faults]
 
     def get(self, item, about=None, **granted):
-        return self.approve(self.apply(item, about), granted=granted)
+        return self.given(supplies=EVERYTHING).approve(self.apply(item, about), granted=granted)
 
     def printed(self, number):
         printed = self.call("download_result", number, "zh-Hans")
@@ -258,7 +259,9 @@ def test_a_chosen_licence_is_not_cancelled_for_somebody_else_unseen(office):
 def test_a_cancellation_for_the_dead_does_not_name_the_relative_unseen(office):
     relative = office.given(account={"name": "陈大山", "documents": [["id_number", office.form["id_number"]]]})
     assert office.warnings(relative.apply("stall-card-dead"), ended_number="残7") == ["dead-applicant"]
-    assert office.warnings(relative.apply("stall-card-dead", id_number=new_id_number()), ended_number="残7") == []
+    assert office.warnings(relative.apply("stall-card-dead", id_number=new_id_number()), ended_number="残7") == [
+        "other-person:form"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -372,14 +375,20 @@ def test_a_case_on_paper_waits_until_the_holders_only_card_is_revoked(office, ef
     assert office.faults(case, PROGRAM) == waits
     assert office.faults(case, confirmed=["unverified", f"holds-licence:{card}-1"]) == waits
     office.call("revoke_result", card, "ground-gone", "持证人已故", actor=OFFICER)
-    assert office.faults(case, PROGRAM) == []
+    granted = {"ended_number": "残1"} if effect == "ends" else {}
+    office.approve_anyway(case, PROGRAM, action="accept_and_approve", granted=granted)
     if effect == "ends":
         assert relative.printed(case)["所注销证照的编号"] == "残1"
 
 
 def test_the_applicants_own_card_does_not_hold_up_the_cancellation_of_anothers(office):
     office.get("stall-card-issues")
-    assert office.faults(office.apply("stall-card-ends", id_number=new_id_number()), PROGRAM) == []
+    assert (
+        office.faults(
+            office.apply("stall-card-ends", id_number=new_id_number()), PROGRAM, granted={"ended_number": "残7"}
+        )
+        == []
+    )
 
 
 def test_only_officers_of_the_card_read_it_and_that_is_logged(office):
@@ -427,11 +436,12 @@ def test_a_number_is_found_although_the_form_names_another_holder(office):
     assert office.faults(stranger, PROGRAM) == [("licenceStillValid", held)]
 
 
-def test_an_officer_enters_the_cancelled_number_and_a_released_client_need_not(office):
+@pytest.mark.parametrize("actor", [OFFICER, PROGRAM], ids=["page", "program"])
+def test_a_cancellation_names_its_licence(office, actor):
     case = office.apply("stall-ends")
-    assert office.faults(case, granted={}, confirmed=["unverified"]) == [("required", True)]
-    assert office.faults(case, PROGRAM, granted={}, confirmed=["unverified"]) == []
-    assert "所注销证照的编号" not in office.printed(case)
+    assert office.faults(case, actor) == [("required", True)]
+    assert office.faults(case, actor, granted={"ended_number": "摊7"}) == []
+    assert office.printed(case)["所注销证照的编号"] == "摊7"
 
 
 @pytest.mark.parametrize("item", ["stall-edited", "stall-titled", "stall-filed"])

@@ -67,10 +67,9 @@ def test_a_companys_account_bears_its_name(office):
     assert "other-person" in pay(office, file(office, "subsidy", "陈大山", **COMPANY))
 
 
-def test_a_released_client_is_not_refused_over_the_account(office):
+def test_a_program_is_asked_about_the_account_too(office):
     number = file(office, "named-card", card=CARD, owner="赵大海")
-    assert pay(office, number, replace(SUPERVISOR, client=str(uuid.uuid4()))) == []
-    assert list_rows(office, number)["rows"][0]["unconfirmed"] == ["other-person"]
+    assert pay(office, number, replace(SUPERVISOR, client=str(uuid.uuid4()))) == ["other-person"]
 
 
 @pytest.mark.parametrize(("owner", "warnings"), [("陈大山", []), ("赵大海", ["other-person"])])

@@ -58,7 +58,7 @@ class Case(CaseDriver):
 
 @pytest.fixture
 def case(cases_database):
-    return Case(cases_database)
+    return Case(cases_database).given(supplies=())
 
 
 @pytest.mark.parametrize("action", ["approve", "accept_and_approve"])
@@ -102,10 +102,6 @@ def test_an_upload_cannot_replace_the_photo_after_the_approval(case):
     assert case.do(results.get_result, case.number, None)["photo"] == seen
     with case.database.transaction() as session:
         assert [file.id for file in files.list_of_case(session, CIPHERS.files, case.number)] == [seen]
-
-
-def test_api_clients_can_still_approve_without_the_photo(case):
-    assert case.act("approve", OFFICER)["decision"] == "approved"
 
 
 def test_an_original_that_was_seen_is_no_photo(case):

@@ -1,6 +1,7 @@
 """An officer sees a result, completes it, and issues exactly that."""
 
 import random
+import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -346,7 +347,12 @@ def test_the_issued_rows_are_the_shown_rows_with_the_edits_whatever_the_titles(c
         assert bool(draft["editable"]) == (effect != "issues")
         edits = {row["name"]: rng.choice(ANSWERS) for row in draft["editable"] if rng.random() < 0.5}
         typed = {f"result.values.{name}": value for name, value in edits.items()}
-        assert office.press(number, typed | CHECKED).status_code == 303
+        response = office.press(number, typed | CHECKED)
+        if asked := re.findall('name="_confirmed" value="([^"]+)"', response.text):
+            # the edits have undone the change, which the draft could not show
+            assert asked == ["no-change"]
+            response = office.press(number, typed | CHECKED | {"_confirmed": asked})
+        assert response.status_code == 303
         issued = office.call("download_result", number, "zh-Hans")
         assert issued["fields"] == [row | {"value": edits.get(row["name"], row["value"])} for row in draft["fields"]]
         assert issued["valid_until"] == draft["valid_until"]

@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
+from functools import partial
 
 import pytest
 from sqlalchemy import text
@@ -123,13 +124,6 @@ def test_an_officer_enters_an_unknown_amount_within_its_limits(subsidies):
         assert subsidies.approval_errors(number, granted={"pay": amount}) == [("/granted/pay", rule)]
     subsidies.act(number, "approve", granted={"pay": "¥1,000"})
     assert subsidies.read(number)["granted"] == {"pay": "1000.00", "first": "500.00"}
-
-
-def test_a_client_that_sends_no_values_grants_no_unknown_amount(subsidies):
-    number = subsidies.accepted(LICENCE)
-    subsidies.act(number, "approve")
-    result = subsidies.read(number)
-    assert (result["granted"], [field["name"] for field in result["fields"]]) == ({}, ["own"])
 
 
 def limited_by(cases_database, limit, stated=("own",)):
@@ -251,21 +245,15 @@ def test_a_decision_in_one_go_takes_what_is_granted(office):
     assert [(each["name"], each["value"]) for each in verified["fields"]] == [("credit_code", CODE)]
 
 
-def test_older_clients_approve_without_granted_fields_unless_the_item_needs_all(cases_database):
-    number = (office := GrantDriver(cases_database)).accepted()
-    office.act(number, "approve")
-    assert list(office.read(number)["granted"]) == ["notice_number"]
-    granted = SHIPPED.get(REFUND).description["result"]["granted"]
-    strict = GrantDriver(cases_database, changed(REFUND, granted=granted, complete=True))
-    assert strict.approval_errors(strict.accepted()) == [("/granted/amount", "required")]
+def test_an_approval_without_granted_lacks_the_required_values(office):
+    assert office.approval_errors(office.accepted()) == [("/granted/amount", "required")]
 
 
 def test_whoever_grants_needs_the_photo(cases_database):
     item = copy.deepcopy(SHIPPED.get("elderly-card").description)
     office = GrantDriver(cases_database, Catalogue([ServiceItem(item | {"department": OFFICER.department})]))
     number = office.accepted("elderly-card")
-    assert office.approval_errors(number, granted={}) == [("/documents/photo", "printed")]
-    office.act(number, "approve")
+    assert office.given(supplies=()).approval_errors(number) == [("/documents/photo", "printed")]
 
 
 @pytest.mark.bad_input("an approval with a missing or invalid amount, or with an expiry date in the past")
@@ -310,6 +298,7 @@ def test_a_late_approval_of_an_older_application_changes_no_last_day_that_was_gr
 
 
 def test_an_earlier_last_day_needs_a_question_and_after_reopening_alone_a_colleague(dated):
+    dated = dated.given(supplies=("confirm",))
     short, colleague = {"valid_until": "2026-03-02"}, replace(OFFICER, subject="colleague")
     first, second = dated.approved(LICENCE, valid_until="2031-01-01"), dated.accepted(LICENCE)
     assert dated.approval_errors(second, granted=short, newer="ask") == [("/newer", "shorter")]
@@ -450,6 +439,7 @@ def reopen(office, number, at=NOW):
 
 
 def test_two_businesses_never_have_one_credit_code(office):
+    office = office.given(supplies=("confirm",))
     code = new_credit_code()
     first = office.approved(LICENCE, credit_code=code)
     second = office.accepted(LICENCE, trade_name="另一家店")
@@ -491,7 +481,10 @@ def approve_as_system(office, notice_number):
     office.do(assignable_officers.remember, actor=system)
     office.act(number, "assign", OFFICER, details={"to": system.subject}, versions="*", note=None)
     details, official = {"granted": {"amount": "1.00", "notice_number": notice_number}}, {"id": "1", "name": "欧阳明"}
-    office.do(officials.act_for_official, number, "approve", official, actor=system, details=details, versions="*")
+    act = partial(office.do, officials.act_for_official, number, "approve", official, actor=system, versions="*")
+    with pytest.raises(InvalidInput, match="confirm") as warned:
+        act(details=details)
+    act(details=details | {"confirmed": [fault["value"] for fault in warned.value.faults]})
 
 
 def test_a_system_cannot_send_a_number_that_was_given(office):

@@ -107,7 +107,9 @@ def test_a_reply_grants_no_money(office):
     result = {"digest": office.draft(number, client)["digest"], "granted_line": "见附页", "payment": fee}
     with pytest.raises(InvalidInput, match="/result/payment"):
         office.act(number, "accept_and_approve", client, result=result, withholding="none")
-    office.act(number, "accept_and_approve", client, result=result)
+    del result["payment"]
+    with pytest.raises(InvalidInput, match="withholdingNeeded"):
+        office.act(number, "accept_and_approve", client, result=result)
 
 
 def test_the_officer_overrules_the_guess(office):

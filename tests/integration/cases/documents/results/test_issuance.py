@@ -13,7 +13,7 @@ from sqlalchemy import Engine, event, text
 from chassis.util import request_context
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TooManyAttempts
-from services.cases.casework import case_actions, case_file
+from services.cases.casework import case_file
 from services.cases.casework.progress import rateable_encounters
 from services.cases.core.store import load_history
 from services.cases.documents.results import commands as result_commands
@@ -22,6 +22,7 @@ from services.cases.documents.results.rate_limits import VERIFY_IP
 from tests.support.cases.driver import CLERK, NOW, OFFICER, SUPERVISOR
 from tests.support.cases.places import read_places
 from tests.support.cases.results import CATALOGUE, KEYS, ResultDriver
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import transaction
 from tests.support.servers.processes import wait_until
 
@@ -106,6 +107,7 @@ def test_of_two_certificates_issued_concurrently_one_is_valid(office):
     first, second = office.file(), office.file()
     for number in (first, second):
         office.act(number, "accept", CLERK)
+        office.upload({"number": number}, "photo", media_type="image/jpeg")
     waiting = text("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")
 
     def is_waiting():
@@ -115,8 +117,8 @@ def test_of_two_certificates_issued_concurrently_one_is_valid(office):
     with ThreadPoolExecutor(1) as other:
         with office.database.transaction() as session:
             tx = transaction(session, OFFICER, NOW + timedelta(seconds=1))
-            case_actions.act_on_case(tx, first, "approve", note="because", versions="*")
-            decided = other.submit(office.act, second, "approve")
+            act_as_staff(tx, first, "approve", note="because", versions="*")
+            decided = other.submit(office.approve_anyway, second)
             wait_until("the other decision waits", is_waiting)
         decided.result()
     assert office.rows(first) == [(1, "superseded", "renewed")]

@@ -201,8 +201,7 @@ def test_an_expired_permit_does_not_become_unlimited(office):
     office.now += timedelta(days=5)
     office.act(number, "reopen")
     assert office.press(number).status_code == 422
-    assert office.approve(number, replace(SUPERVISOR, client="desk")) == {}
-    assert office.call("get_result", number)["status"] == "expired"
+    assert office.approve(number, replace(SUPERVISOR, client="desk")) == {"/result/valid_until": "formatMinimum"}
 
 
 def test_a_client_that_grants_nothing_keeps_the_granted_last_day(office):

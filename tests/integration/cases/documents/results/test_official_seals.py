@@ -24,7 +24,6 @@ from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ActionNotAllowed, NotFound, ServiceUnavailable
-from services.cases.casework import case_actions
 from services.cases.core.second_officer.domain import UNDO_WINDOW
 from services.cases.core.store import load_form
 from services.cases.documents import seal_tasks
@@ -42,6 +41,7 @@ from tests.support.cases.archive import Archive
 from tests.support.cases.driver import CLERK, OFFICER, SUPERVISOR, Driver
 from tests.support.cases.erasures import erase, find_key
 from tests.support.cases.results import KEYS, ResultDriver
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import transaction
 from tests.support.checks.pdf_signatures import checked
 from tests.support.gateway.city import make_city, named
@@ -107,7 +107,7 @@ class SealDriver(ResultDriver):
         number = self.file(item, **answers)
         # accepted before the city had a seal service, so that the only seal is the result's
         self.act(number, "accept", CLERK)
-        self.within(case_actions.act_on_case, number, "approve", actor=OFFICER, note="because", versions="*")
+        self.within(act_as_staff, number, "approve", actor=OFFICER, note="because", versions="*")
         return number
 
     async def handle_call(self, call):
@@ -714,7 +714,7 @@ def test_the_case_file_has_both_forms_and_the_sealed_file_of_a_renewed_result(ci
     corrected = filed | {"current_address": "新街2号"}
     city.act(number, "correct", city.citizen, form=corrected)
     city.act(number, "accept")
-    city.within(case_actions.act_on_case, number, "approve", actor=OFFICER, versions="*")
+    city.within(act_as_staff, number, "approve", actor=OFFICER, versions="*")
     unsealed = archive.fetch(number)
     assert ("seal-awaited", f"{number}-1") in unsealed.gaps
     assert "案卷副本" in unsealed.read(f"results/{number}-1-copy.pdf")

@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 
 from onehall.contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.errors import InvalidInput
 from services.cases.core.handling import assignable_officers
 from services.cases.integrations.case_system_officials import commands as officials
 from tests.support.cases.result_drafts import SUPERVISOR, Office, service
@@ -92,5 +93,5 @@ def test_an_officer_lifts_the_day_by_emptying_its_field(office):
 def test_a_day_that_has_passed_does_not_make_the_permit_unlimited(office, item):
     number = reopen_permit(office, item)
     office.now += timedelta(days=120)
-    act_as_system(office, number, "approve")
-    assert read_last_day(office, number) == LAST_DAY
+    with pytest.raises(InvalidInput, match="formatMinimum"):
+        act_as_system(office, number, "approve")
