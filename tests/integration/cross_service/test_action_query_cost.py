@@ -62,13 +62,15 @@ def test_query_count_of_a_filing(counter, has_key, has_draft, query_count, trips
 )
 def test_query_count_of_a_staff_action(counter, before, actor, action, query_count, events):
     number = counter.file()
+    counter.upload({"number": number}, "photo", media_type="image/jpeg")
     for each in before:
         counter.act(number, each, CLERK)
     events_before = counter.events(number)
     # an officer who works here is written down once in a while
     counter.do(assignable_officers.remember, actor=actor)
+    answers = {"confirmed": ["unverified"]} if action == "approve" else {}
     with counting(counter.database) as statements:
-        counter.act(number, action, actor, note="The lease is missing.")
+        counter.act(number, action, actor, note="The lease is missing.", **answers)
     assert (len(statements), counter.events(number) - events_before) == (query_count, events)
 
 

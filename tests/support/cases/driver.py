@@ -137,7 +137,7 @@ class Driver:
 
         This is for approvals that only prepare a test. A test of a warning uses `act`, and names its code.
         """
-        return Driver.act(self.given(supplies=EVERYTHING), number, action, *arguments, **details)
+        return self.given(supplies=EVERYTHING).act(number, action, *arguments, **details)
 
     def read_case(self, number, actor=None, at=None):
         """Return all that the page of a case shows, by default to the officer."""
@@ -191,8 +191,8 @@ class CaseDriver(Driver):
     def act(self, action, actor=None, at=None, **details):
         return super().act(self.number, action, actor, at, **details)
 
-    def approve_anyway(self, *arguments, **details):
-        return super().approve_anyway(self.number, *arguments, **details)
+    def approve_anyway(self, *arguments, action="approve", **details):
+        return self.given(supplies=EVERYTHING).act(action, *arguments, **details)
 
     def read_case(self, actor=None, at=None):
         return super().read_case(self.number, actor, at)
