@@ -186,7 +186,7 @@ def test_a_case_shows_a_colleague_neither_id_nor_home_and_has_no_contact_of_the_
     draft = first.begin(home=HOME, telephone="13912340987")
     card = first.upload(draft, "card")
     number = first(submit_draft, draft)["number"]
-    officer(case_actions.act_on_case, number, "request_correction", note="sign it")
+    officer(act_as_staff, number, "request_correction", note="sign it")
     shown = str([second(case_file.get_case_file, number) | {"item": None}, second(list_documents, {"number": number})])
     assert first.id_number not in shown
     assert "巷" not in shown

@@ -97,7 +97,7 @@ def number(do, handler):
 
 
 def test_a_colleague_takes_over_and_the_company_gets_the_certificate(do, handler, number):
-    do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
+    do(OFFICER, act_as_staff, number, "request_correction", note="sign it")
     do(handler, case_actions.act_on_case, number, "correct")
     do(OFFICER, act_as_staff, number, "accept_and_approve", versions="*")
     assert [each["named"] for each in do(handler, list_certificates, None, None)["items"]] == [NAME]
@@ -130,7 +130,7 @@ def test_a_colleague_corrects_without_reading_the_handlers_id_number(do, handler
     shown = do(handler, get_draft, draft)["draft"]
     saved = do(handler, drafts.save_draft, draft, None, shown["form"], 0)
     number = do(replace(handler, act="a"), submit_draft, draft)["number"]
-    do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
+    do(OFFICER, act_as_staff, number, "request_correction", note="sign it")
     case, file = do(handler, case_file.get_case, number), do(handler, case_file.get_case_file, number)
     assert whole not in str([shown, saved, case, file | {"item": None}])
     do(handler, case_actions.act_on_case, number, "correct", form=case["form"])
@@ -170,7 +170,7 @@ def filing_of(actor, item, answers, **more):
 
 @pytest.mark.parametrize(("field", "other"), [("credit_code", "91511602MA0000001P"), ("company_name", "别家有限公司")])
 def test_a_company_neither_files_nor_corrects_in_anothers_name(do, handler, number, field, other):
-    do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
+    do(OFFICER, act_as_staff, number, "request_correction", note="sign it")
     filed = do(handler, lambda tx: load_form(tx, number))
     with pytest.raises(InvalidInput) as filing:
         do(handler, submission.submit_case, filing_of(handler, "food", {field: other}), account=A)

@@ -16,6 +16,7 @@ from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.lists import next_case, worklist
 from services.cases.lists import queries as lists
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
@@ -159,7 +160,7 @@ def test_the_case_of_a_principal_counts_as_the_officers_own(cases_database, citi
     do(officer, assignable_officers.remember)
     number = submit("elderly-card", as_agent if known_from == "filing" else None)
     if known_from == "later act":
-        do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
+        do(OFFICER, act_as_staff, number, "request_correction", note="sign it")
         do(as_agent, case_actions.act_on_case, number, "correct")
     for action in ("accept", "accept_and_approve", "claim"):
         with pytest.raises(NotPermitted) as refused:
