@@ -23,14 +23,16 @@ ROUNDS = 3
 
 
 class Identity(Calls):
-    """A stub of the service `identity`, which the gateway only asks for its public keys."""
+    """A stub of the service `identity`, which the gateway asks for its public keys and for access that has ended."""
 
     def __init__(self, key: ECKey) -> None:
         super().__init__(self.answer)
         public = key.as_dict(private=False) | {"use": "sig", "alg": ALGORITHM}
         self._answer = {"body": json.dumps({"keys": [public]})}
 
-    async def answer(self, _: Call) -> Any:
+    async def answer(self, call: Call) -> Any:
+        if call.method == "list_access_changes":
+            return {"keys": [], "cursor": "", "after": None}
         return self._answer
 
 

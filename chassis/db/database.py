@@ -17,6 +17,7 @@ from sqlalchemy.exc import DBAPIError, InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 
 from chassis.db import deadlines, synchronous_standby
+from chassis.db.access_notices import NoticeReceiver
 from chassis.db.pipelining import PipelinedConnection, defer_if_marked
 from chassis.db.pool_failover import PoolFailover
 from chassis.db.postgres import (
@@ -227,6 +228,7 @@ def _configure_session(connection: Any, _: object) -> None:
     with connection.cursor(cursor_factory=cursor) as plain:
         plain.execute(_SESSION_SETTINGS)
     synchronous_standby.refuse_writes_if_missing(connection)
+    connection.notices = NoticeReceiver()
 
 
 def _discard_stale_plans(context: ExceptionContext) -> None:

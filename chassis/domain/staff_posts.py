@@ -7,6 +7,7 @@ anybody. If `identity` has reported nothing about somebody since the table was m
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final
@@ -96,9 +97,12 @@ def load(session: Session, account: str) -> Post | None:
 def is_at_work(session: Session, actor: Actor) -> bool:
     """Whether the person who makes a call still has the post that their access token names."""
     post = load(session, actor.hand)
-    return post is None or (
-        _AT_WORK.intersection(actor.roles) <= set(post.roles) and actor.department == post.department
-    )
+    return post is None or has_post(actor, post.roles, post.department)
+
+
+def has_post(actor: Actor, roles: Collection[str], department: str | None) -> bool:
+    """Whether a post with these roles and this department covers the work that the actor's token names."""
+    return _AT_WORK.intersection(actor.roles) <= set(roles) and actor.department == department
 
 
 def _or_none(part: str) -> str | None:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Collection, Iterable
 from typing import Any
 
 from chassis.crypto.encryption import derive
+from chassis.db import access_notices
 from chassis.observability.http_server import Application, StartResponse, respond_json
 from chassis.util import clock
 from onehall.contracts.errors import ServiceError
@@ -47,7 +48,14 @@ def serve_calls(secrets: Collection[str], dispatch: Callable[[str, bytes], dict[
 def reply_to_caller(result: Any, exc_info: Any) -> dict[str, Any]:
     """Return the body of the reply to an RPC, in the form that Nameko expects. It contains the arguments of an error
     only if the error is meant for the caller. A reply also carries the time, because the gateway has no database
-    (`chassis.util.clock`)."""
+    (`chassis.util.clock`), and says if the call has ended somebody's access (`chassis.db.access_notices`)."""
+    reply = _describe_outcome(result, exc_info)
+    if access_notices.take_has_changed():
+        reply["access_changed"] = True
+    return reply
+
+
+def _describe_outcome(result: Any, exc_info: Any) -> dict[str, Any]:
     if exc_info is None:
         return {"result": result, "error": None, "now": clock.now().timestamp()}
     error = exc_info[1]

@@ -30,6 +30,3 @@ class TimedCache(Generic[Value]):
 
     def forget(self, key: Hashable) -> None:
         self._entries.pop(key, None)
-
-    def forget_where(self, predicate: Callable[[Value], bool]) -> None:
-        self._entries = {key: entry for key, entry in self._entries.items() if not predicate(entry[1])}

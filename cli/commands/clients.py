@@ -268,7 +268,7 @@ def rotate(client_id: str, immediately: bool) -> None:
 def disable(client_id: str) -> None:
     """Stop giving tokens to the client ID. Its connections to the broker end within seconds.
 
-    Access tokens for the API that it already has stay valid until they expire, usually within ten minutes.
+    The API refuses its access tokens within two seconds.
     """
     with suggesting(_list_ids, client_id), identity_database().transaction() as session:
         commands.disable_client(session, client_id)

@@ -194,8 +194,8 @@ def grant(username: str, roles: tuple[str, ...], department: str | None, hall: s
 def revoke(username: str, roles: tuple[str, ...]) -> None:
     """Remove roles from USERNAME.
 
-    Existing tokens keep the roles until they expire, for ten minutes at most. If you remove the last role, all sessions
-    and tokens end at once, and the account becomes a citizen's.
+    Pages and tokens lose them within two seconds. If you remove the last role, all sessions and tokens end, and the
+    account becomes a citizen's.
     """
     with identity_call().transaction() as tx:
         post = staff.revoke(tx, user_name_of(tx.session, username), roles)
@@ -207,8 +207,7 @@ def revoke(username: str, roles: tuple[str, ...]) -> None:
 def disable(username: str) -> None:
     """Block the account USERNAME. Whoever tries to sign in is told that the password is wrong.
 
-    Sessions and tokens end at once. Open pages stop working within 30 seconds. Existing access tokens work with the API
-    until they expire, for ten minutes at most.
+    Its sessions and tokens end within two seconds.
     """
     with identity_call().transaction() as tx:
         staff.disable(tx, user_name_of(tx.session, username))

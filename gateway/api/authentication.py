@@ -14,7 +14,6 @@ from gateway.http.head_requests import is_head
 from gateway.http.webhook_url_check import WebhookUrlChecker
 from gateway.rpc.catalogue_cache import Items
 from gateway.rpc.client import Rpc
-from gateway.rpc.methods import identity
 from gateway.web import action_metrics
 from gateway.web.state import get_state
 from onehall.contracts.actors import (
@@ -26,7 +25,6 @@ from onehall.contracts.actors import (
     WORK_SCOPE,
     Actor,
 )
-from onehall.contracts.errors import SessionEnded
 from onehall.contracts.evidence import ANSWER_SCOPE
 
 SCOPES = {
@@ -101,7 +99,10 @@ async def _actor_of(request: Request) -> Actor:
     scheme, _, token = request.headers.get("authorization", "").partition(" ")
     actor = await _authenticate(request, scheme.lower(), token.strip())
     request.state.channel = action_metrics.channel_of_caller(actor)
-    return await _require_presence(request, actor, token.strip())
+    tokens = get_state(request).tokens
+    if await tokens.access_changes.catch_up_for(actor, request.method):
+        await tokens.require_valid(token.strip())
+    return actor
 
 
 async def _authenticate(request: Request, scheme: str, token: str) -> Actor:
@@ -116,22 +117,6 @@ async def _authenticate(request: Request, scheme: str, token: str) -> Actor:
         method = "HEAD" if is_head() else request.method
         return await tokens.actor_of_proved(token, proof, method, url)
     raise TokenRefused
-
-
-async def _require_presence(request: Request, actor: Actor, token: str) -> Actor:
-    """Return the actor, or refuse the token if it belongs to a clerk who acts for a citizen and the citizen has left
-    the counter. Such a token is refused at once, even if it has not expired yet.
-
-    For this, `identity` is asked at every request with such a token. The counter's pages need no check, since they get
-    their tokens from `identity`.
-    """
-    if actor.act is None or actor.channel != "hall":
-        return actor
-    try:
-        await get_state(request).rpc.call(identity.get_subject, token)
-    except SessionEnded as error:
-        raise TokenRefused("the token is no longer valid") from error
-    return actor
 
 
 CasesActor = Annotated[Actor, Security(get_actor, scopes=["cases"])]

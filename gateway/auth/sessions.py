@@ -267,7 +267,8 @@ class ActiveMandate:
 
 class WebSessions:
     """Finds out who is signed in, by the secret in the browser's cookie. `identity` stores the sessions, and is asked
-    for each at most every half minute. It then also refreshes the access token.
+    for each at most every half minute. It then also refreshes the access token. An end takes effect sooner, because
+    `Tokens` then refuses the cached token.
 
     A session ends some time after its person last did something. `of_open_pages` is for requests that an open page
     makes by itself: they do not prolong the session. It has its own cache, so that a click is never served from it.
@@ -287,7 +288,7 @@ class WebSessions:
         try:
             return await self._visitor(secret, client)
         except TokenRefused:
-            # the cached token has expired, so identity has to refresh it
+            # the cached token has expired or names a lost role, so identity has to refresh it
             self._sessions.forget(secret)
         except SessionEnded:
             return None
@@ -318,15 +319,21 @@ class WebSessions:
     async def acting(self, secret: str, mandate: str) -> ActiveMandate:
         """Return for whom the visitor acts by this mandate. `identity` is asked at most every half minute. Raise
         `NotFound` if the mandate has ended."""
-        key = (secret, mandate)
-        found = await self._acting.get(
-            key, lambda: self._rpc.call(identity.get_acting, secret, mandate, **self._rpc_options)
-        )
         try:
-            actor = await self._tokens.actor_of(found["access_token"])
+            return await self._find_acting(secret, mandate)
         except TokenRefused:
-            self._acting.forget(key)
+            # the mandate may only have narrowed, and then `identity` has a new token
+            self._acting.forget((secret, mandate))
+        try:
+            return await self._find_acting(secret, mandate)
+        except TokenRefused:
             raise NotFound("mandate") from None
+
+    async def _find_acting(self, secret: str, mandate: str) -> ActiveMandate:
+        found = await self._acting.get(
+            (secret, mandate), lambda: self._rpc.call(identity.get_acting, secret, mandate, **self._rpc_options)
+        )
+        actor = await self._tokens.actor_of(found["access_token"])
         return ActiveMandate(
             mandate,
             found["name"],
@@ -356,11 +363,6 @@ class WebSessions:
         self._sessions.forget(secret)
         self.of_open_pages._sessions.forget(secret)
 
-    def forget_of(self, subject: str) -> None:
-        """Drop all sessions of this person from the cache. Other processes of the gateway ask `identity` again within
-        half a minute."""
-        self._sessions.forget_where(lambda session: session["subject"] == subject)
-
 
 class Visits:
     """Finds out which citizen is at the counter, by the secret of the visit in the clerk's browser. `identity` is asked
@@ -374,11 +376,21 @@ class Visits:
     async def visitor(self, secret: str) -> Visitor | None:
         """Return the citizen whose visit this is, or `None` if the visit is over."""
         try:
-            visit = await self._visits.get(secret, lambda: self._rpc.call(identity.get_visit, secret))
-            actor = await self._tokens.actor_of(visit["access_token"])
+            return await self._visitor(secret)
+        except TokenRefused:
+            # the clerk may have signed in again, and then the visit goes on with a new token
+            self._visits.forget(secret)
+        except SessionEnded:
+            return None
+        try:
+            return await self._visitor(secret)
         except (SessionEnded, TokenRefused):
             self._visits.forget(secret)
             return None
+
+    async def _visitor(self, secret: str) -> Visitor:
+        visit = await self._visits.get(secret, lambda: self._rpc.call(identity.get_visit, secret))
+        actor = await self._tokens.actor_of(visit["access_token"])
         clerk = visit["clerk"]
         return Visitor(
             secret,

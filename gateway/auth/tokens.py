@@ -4,6 +4,8 @@ Two kinds of token also need an RPC to `identity`. A token that is bound to a ke
 that may be used only once. `identity` knows which proofs were used, since all gateways ask it. The token of a client
 with pairwise subjects does not name the account, since the client can read the token. `identity` names the account, and
 is asked once for each token.
+
+A token is refused before it expires if something that it rests on has ended (`gateway.auth.access_changes`).
 """
 
 from __future__ import annotations
@@ -14,7 +16,8 @@ import json
 import logging
 import time
 from collections.abc import Callable
-from dataclasses import dataclass
+from contextvars import ContextVar
+from dataclasses import dataclass, field
 from typing import Any
 
 from joserfc import jws
@@ -22,7 +25,9 @@ from joserfc.errors import JoseError
 from joserfc.jwk import ECKey
 
 from chassis.crypto import dpop
+from chassis.domain import access_keys
 from chassis.util.clock import timestamp
+from gateway.auth.access_changes import AccessChanges
 from gateway.rpc.calls import Calls
 from gateway.rpc.methods import identity
 from onehall.contracts import actors
@@ -117,14 +122,25 @@ def _signing_keys(document: dict[str, Any]) -> dict[str, ECKey]:
     }
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(eq=False, slots=True)
 class VerifiedToken:
     """A token that was verified. `jkt` is the thumbprint of the key that the token is bound to, if any: each request
-    must prove that key."""
+    must prove that key.
 
+    `keys` name what the token rests on. `judged_at` is the version of `AccessChanges` up to which they were checked.
+    """
+
+    text: str = field(repr=False)
     actor: Actor
     expires: float
     jkt: str | None
+    keys: frozenset[str]
+    judged_at: int = 0
+    has_ended: bool = False
+
+
+tokens_in_use: ContextVar[set[VerifiedToken] | None] = ContextVar("tokens_in_use", default=None)
+"""The tokens that were accepted for the current request (`gateway.auth.long_requests`)."""
 
 
 class Tokens:
@@ -134,13 +150,14 @@ class Tokens:
     def __init__(self, rpc: Calls, issuer: str, clock: Callable[[], float] = timestamp) -> None:
         self._rpc = rpc
         self._keys = Keys(rpc, issuer)
+        self.access_changes = AccessChanges(rpc)
         self._issuer = issuer
         self._clock = clock
         self._cache: dict[bytes, VerifiedToken] = {}
 
     async def actor_of(self, token: str) -> Actor:
         """Check a bearer token and return its actor. Raise `TokenRefused`."""
-        known = await self._verify_cached(token)
+        known = await self._verify(token)
         # RFC 9449, section 7.2: a bound token must not be taken without its proof
         if known.jkt is not None:
             raise ProofNeeded("the token is bound to a key: send it with the scheme DPoP and a proof")
@@ -149,7 +166,7 @@ class Tokens:
     async def actor_of_proved(self, token: str, proof: str, method: str, url: str) -> Actor:
         """Check a token that was sent by the scheme DPoP, together with the proof of its key. Return its actor. Raise
         `TokenRefused`."""
-        known = await self._verify_cached(token)
+        known = await self._verify(token)
         if known.jkt is None:
             raise ProofNeeded("the token is not bound to a key: send it with the scheme Bearer")
         try:
@@ -162,6 +179,33 @@ class Tokens:
             raise ProofNeeded("the proof was used before: make a new one for each request")
         return known.actor
 
+    async def require_valid(self, token: str) -> None:
+        """Check a token again, without its proof. Raise `TokenRefused`."""
+        await self._verify(token)
+
+    async def is_in_force(self, known: VerifiedToken) -> bool:
+        """Return whether nothing has ended that the token rests on. If a change may have left the token valid, such as
+        the removal of a role that it does not name, `identity` is asked once. Raise `ServiceUnavailable`."""
+        version = self.access_changes.version
+        if known.has_ended or known.judged_at == version:
+            return not known.has_ended
+        changed = self.access_changes.list_changed(known.keys, known.judged_at)
+        if any(map(access_keys.is_final, changed)) or (
+            changed and not await self._rpc.call(identity.get_token_validity, known.text)
+        ):
+            known.has_ended = True
+        known.judged_at = max(known.judged_at, version)
+        return not known.has_ended
+
+    async def _verify(self, token: str) -> VerifiedToken:
+        known = await self._verify_cached(token)
+        if not await self.is_in_force(known):
+            raise TokenRefused("the token is no longer valid")
+        used = tokens_in_use.get()
+        if used is not None:
+            used.add(known)
+        return known
+
     async def _verify_cached(self, token: str) -> VerifiedToken:
         digest = hashlib.sha256(token.encode("utf-8", "surrogatepass")).digest()
         known = self._cache.get(digest)
@@ -170,7 +214,9 @@ class Tokens:
         claims = await self._claims(token)
         if claims.get("subject_type") == "pairwise":
             claims = claims | {"sub": await self._subject(token)}
-        known = VerifiedToken(self._actor(claims), float(claims["exp"]), _thumbprint(claims))
+        actor = self._actor(claims)
+        known = VerifiedToken(token, actor, float(claims["exp"]), _thumbprint(claims), access_keys.list_keys(claims))
+        await self.access_changes.require_loaded()
         if len(self._cache) >= MAX_CACHED_TOKENS:
             self._cache.clear()
         self._cache[digest] = known

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import time
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from typing import Any, Protocol
 
 from aio_pika.abc import AbstractChannel
@@ -39,6 +39,8 @@ class Rpc(Calls):
         super().__init__(self.send)
         self._broker = broker
         self._direct = direct
+        self.on_access_changed: Callable[[], Awaitable[object]] | None = None
+        """Awaited before a call returns that has ended somebody's access (`gateway.auth.access_changes`)."""
         self._connecting: asyncio.Task[None] | None = None
         # a busy gateway asks for many people at once, because each filing needs this
         self._known_facts = RpcBatcher(self._list_known_facts)
@@ -92,7 +94,10 @@ class Rpc(Calls):
         outcome = "internal_error"
         try:
             with start_client_span(call.service, call.method, name):
-                result = result_of(await transport.call(call))
+                reply = await transport.call(call)
+                if reply.get("access_changed") and self.on_access_changed is not None:
+                    await self.on_access_changed()
+                result = result_of(reply)
             outcome = "ok"
         except ConnectionLost:
             outcome = "connection_lost"

@@ -20,6 +20,7 @@ from gateway.api.callbacks import sms_callbacks, wechat_chat
 from gateway.api.documents.resumable_uploads import TusVersionMiddleware
 from gateway.api.specs import asyncapi, openapi
 from gateway.assistants import endpoint as assistants
+from gateway.auth.long_requests import EndedAccessMiddleware
 from gateway.files.health_check import run_health_checks
 from gateway.http.client_ip import ClientIpMiddleware
 from gateway.http.cors import CorsMiddleware
@@ -102,6 +103,7 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> FastAPI:
     action_metrics.init_counters()
     # the middleware that is added last is the outermost
     layers: tuple[tuple[Any, dict[str, Any]], ...] = (
+        (EndedAccessMiddleware, {"tokens": state.tokens}),
         (FormRecoveryMiddleware, {}),
         (PreferenceCookieMiddleware, {"cookies": state.cookies}),
         (SubmitTimeMiddleware, {"cookies": state.cookies}),
@@ -142,8 +144,9 @@ def _handle_errors(app: FastAPI) -> None:
 async def _lifespan(state: GatewayState) -> AsyncIterator[None]:
     temp_dirs.remove_abandoned()
     state.rpc.start()
-    await asyncio.gather(city.load(state.rpc), state.key_claim.start())
+    await asyncio.gather(city.load(state.rpc), state.key_claim.start(), state.tokens.access_changes.refresh())
     background_tasks = [
+        asyncio.create_task(state.tokens.access_changes.follow()),
         asyncio.create_task(city.follow(state.rpc)),
         asyncio.create_task(state.key_claim.follow()),
         asyncio.create_task(state.files.checker.keep_working()),

@@ -39,6 +39,7 @@ from gateway.web.state import Ciphers, GatewayState
 def build_state(settings: GatewaySettings, rpc: Rpc, route_index: RouteIndex) -> GatewayState:
     zone = ZoneInfo(settings.time_zone)
     tokens = Tokens(rpc, settings.base_url)
+    rpc.on_access_changed = tokens.access_changes.refresh
     store = FileStore.of(settings)
     scanner = Clamd(settings.clamd) if settings.clamd else NoScanner()
     place_picture = HomePicture.read(settings.place_picture) if settings.place_picture else None

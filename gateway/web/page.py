@@ -462,6 +462,8 @@ class Page:
 
 async def get_page(request: Request) -> Page:
     page = await _get_page(request)
+    if page.visitor and await page.state.tokens.access_changes.catch_up_for(page.visitor.actor, request.method):
+        page = await _get_page(request)
     # the error page uses it
     request.state.page = page
     if request.method == "GET":

@@ -37,7 +37,7 @@ from services.identity.delegation.companies import store as companies
 from services.identity.delegation.companies.domain import Licence
 from services.identity.delegation.mandate_requests import store as request_store
 from services.identity.login.form_recovery import store as unsent_store
-from services.identity.oauth import signing_keys
+from services.identity.oauth import access_changes, signing_keys
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.clients import registration_store
 from services.identity.oauth.clients.client_keys import ClientKeysInvalid, usable_keys
@@ -163,6 +163,7 @@ def remove_expired(database: Database, now: datetime) -> None:
 
 _REMOVERS = (
     oauth_store.remove_expired,
+    access_changes.remove_expired,
     device_store.remove_expired,
     factor_store.remove_expired,
     code_store.remove_expired,

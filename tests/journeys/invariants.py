@@ -322,7 +322,6 @@ def an_answer_reaches_only_whom_it_concerns(journey: Journey) -> None:
 
 @after("follow-up", is_eventual=True)
 def the_leaver_is_out(journey: Journey) -> None:
-    """This comes last, because the gateway remembers a session for half a minute."""
     if not journey.leaver:
         return
     page = journey.old_session.get(f"/joint/{journey.joint}" if journey.joint else f"/cases/{journey.number}")

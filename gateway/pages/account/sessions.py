@@ -57,8 +57,6 @@ async def end(page: ThisPage) -> Response:
                 await Owner(page, PAGE).call(identity.end_app, name)
         case _:
             return RedirectResponse(PAGE, 303)
-    # drop the cached sessions of this person, since one that was ended may be in use in another browser
-    page.state.web_sessions.forget_of(page.signed_in.actor.subject)
     return RedirectResponse(f"{PAGE}?told={what}", 303)
 
 

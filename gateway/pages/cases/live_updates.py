@@ -3,12 +3,14 @@
 
 from __future__ import annotations
 
+from contextlib import ExitStack
 from functools import partial
 from typing import Annotated, Final
 
 from fastapi import Query
 from starlette.responses import Response
 
+from gateway.auth.long_requests import watch_access
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import cases
 from gateway.web.live_updates.listeners import TooManyListeners
@@ -48,7 +50,10 @@ async def stream_updates(
         listeners.remove(listener)
         raise
     events = event_stream(listener, lambda: page.call(cases.get_version, number), partial(_is_still_authorized, page))
-    return EventStream(events, partial(listeners.remove, listener))
+    cleanup = ExitStack()
+    cleanup.callback(listeners.remove, listener)
+    cleanup.enter_context(watch_access(page.state.tokens.access_changes, listener.check_access))
+    return EventStream(events, cleanup.close)
 
 
 async def _is_still_authorized(page: Page) -> bool:

@@ -17,6 +17,7 @@ from chassis.diagnostics import next_steps
 from chassis.diagnostics.findings import format_duration
 from chassis.util import clock
 from chassis.util.poll_intervals import scaled
+from gateway.auth.long_requests import watch_access
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.oauth_endpoints import external_url
 from gateway.pages.platform.access import get_snapshot, require_operator
@@ -60,6 +61,8 @@ async def _snapshot_events(page: Page) -> AsyncIterator[bytes]:
     try:
         while not session.done():
             html = _render(page, await get_snapshot(page))
+            if session.done():
+                break
             yield f"data: {json.dumps(html, ensure_ascii=False)}\n\n".encode()
             await page.state.poller.wait_until_due()
         yield session.result()
@@ -71,13 +74,21 @@ async def _watch_session(page: Page) -> bytes:
     """Return the stream's last event when the visitor may no longer get any. While `identity` is down, the operator
     needs the page most, so the stream lasts as long as the last access token."""
     visitor = page.signed_in
-    while visitor.token_expires_at is None or clock.now() < visitor.token_expires_at:
-        await asyncio.sleep(scaled(CHECK_SECONDS))
-        with suppress(ServiceError, InternalError):
+    changed = asyncio.Event()
+    with watch_access(page.state.tokens.access_changes, changed.set):
+        while visitor.token_expires_at is None or clock.now() < visitor.token_expires_at:
+            with suppress(TimeoutError):
+                await asyncio.wait_for(changed.wait(), scaled(CHECK_SECONDS))
+            has_changed = changed.is_set()
+            changed.clear()
             try:
                 current = (await get_polling_page(page.request)).visitor
             except MandateChanged:
                 current = None
+            except (ServiceError, InternalError):
+                if has_changed:
+                    break
+                continue
             if current is None or not current.actor.is_operator:
                 return SESSION_ENDED
             visitor = current

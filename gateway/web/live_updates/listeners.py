@@ -31,6 +31,7 @@ class Listener:
 
     `is_for_another` is set for the page of somebody who acts for the applicant: it is not notified about ratings.
     `needs_resync` says that messages may have been lost, so that `cases` has to be asked whether the case has changed.
+    `needs_check` says that the visitor's access may have ended.
     """
 
     number: str
@@ -38,6 +39,7 @@ class Listener:
     seen: int
     is_for_another: bool = False
     needs_resync: bool = False
+    needs_check: bool = False
     newest: int = 0
     woken: asyncio.Event = field(default_factory=asyncio.Event)
 
@@ -45,6 +47,10 @@ class Listener:
         self.newest = max(self.newest, sequence)
         if self.newest > self.seen:
             self.woken.set()
+
+    def check_access(self) -> None:
+        self.needs_check = True
+        self.woken.set()
 
     def resync(self) -> None:
         self.needs_resync = True

@@ -56,6 +56,13 @@ async def event_stream(
     while True:
         # clear it first, since a new change may arrive while this one is sent
         listener.woken.clear()
+        if listener.needs_check:
+            listener.needs_check = False
+            if await may_continue():
+                # with narrower rights, the page must show again that it may see the case, so the browser reconnects
+                return
+            yield SESSION_ENDED
+            return
         if listener.needs_resync:
             listener.needs_resync = False
             try:

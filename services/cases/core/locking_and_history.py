@@ -10,7 +10,7 @@ from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from onehall.contracts.actors import SYSTEM, Actor
-from onehall.contracts.errors import NotFound
+from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.events import CaseEvent
 from services.cases.core import store
 from services.cases.core.joint_parts import store as joint_cases
@@ -41,6 +41,20 @@ def lock_with_clock(session: Session, number: str) -> tuple[Case, dict[str, Any]
         found = store.lock_case_with_clock(session, number)
     if found is None:
         raise NotFound("case", number)
+    return found
+
+
+def lock_for_actor(tx: Transaction, number: str) -> store.CaseToActOn:
+    """Do what `lock_with_clock` does, for an action. Raise `NotPermitted` if the actor is known to have left their
+    post, because their request may have been under way by then."""
+    found = None
+    if is_case_number(number):
+        joint_cases.lock_of(tx.session, number)
+        found = store.lock_case_to_act(tx.session, number, tx.actor)
+    if found is None:
+        raise NotFound("case", number)
+    if found.has_actor_left:
+        raise NotPermitted("act_on_case")
     return found
 
 

@@ -39,6 +39,7 @@ from sqlalchemy.types import TypeEngine
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from chassis.domain import staff_posts
 from chassis.domain.responses.records import SealState
 from chassis.messaging import outbox
 from onehall.contracts.actors import Actor
@@ -192,6 +193,12 @@ _LOCK = _LOAD.with_for_update(key_share=True)
 _LOCK_WITH_CLOCK = _LOAD.add_columns(
     literal_column("(SELECT data FROM schedule WHERE name = 'case-clock' AND key = cases.number)")
 ).with_for_update(key_share=True)
+_LOCK_TO_ACT = _LOCK_WITH_CLOCK.add_columns(
+    select(literal_column("json_build_array(roles, department)::text"))
+    .select_from(text("staff_posts"))
+    .where(literal_column("account") == bindparam("account"))
+    .scalar_subquery()
+)
 _LOCK_SKIP_LOCKED = _LOAD.with_for_update(key_share=True, skip_locked=True)
 _ASSIGNED = (
     select(
@@ -611,6 +618,26 @@ def lock_case_with_clock(session: Session, number: str) -> tuple[Case, dict[str,
     """
     row = session.execute(_LOCK_WITH_CLOCK, {"case_number": number}).one_or_none()
     return None if row is None else (Case(*row[:-1]), json.loads(row[-1]) if row[-1] else None)
+
+
+@dataclass(frozen=True, slots=True)
+class CaseToActOn:
+    """`clock` is the data of the case's next scheduled deadline. `has_actor_left` says that the actor no longer has the
+    post that their token names."""
+
+    case: Case
+    clock: dict[str, Any] | None
+    has_actor_left: bool
+
+
+def lock_case_to_act(session: Session, number: str, actor: Actor) -> CaseToActOn | None:
+    """Lock the case for this transaction. One statement also loads its clock and the actor's post."""
+    row = session.execute(_LOCK_TO_ACT, {"case_number": number, "account": actor.subject}).one_or_none()
+    if row is None:
+        return None
+    *fields_of_case, clock, post = row
+    has_left = actor.works_on_cases and post is not None and not staff_posts.has_post(actor, *json.loads(post))
+    return CaseToActOn(Case(*fields_of_case), json.loads(clock) if clock else None, has_left)
 
 
 def try_lock_case(session: Session, number: str) -> Case | None:

@@ -50,13 +50,16 @@ def lock_client(session: Session, client_id: str) -> Client | None:
 
 
 def replace_secret(session: Session, client_id: str, secret_hash: str, previous_ends_at: datetime | None) -> None:
-    """Save a new secret. The present one works until `previous_ends_at`, or no longer if that is None."""
+    """Save a new secret. The present one works until `previous_ends_at`, or no longer if that is None. Then the
+    tokens that the client got with it end, too."""
     previous = _ROW.secret_hash if previous_ends_at else None
-    changes = {
+    changes: dict[str, object] = {
         "secret_hash": secret_hash,
         "previous_secret_hash": previous,
         "previous_secret_ends_at": previous_ends_at,
     }
+    if previous_ends_at is None:
+        changes["generation"] = _ROW.generation + 1
     session.execute(update(clients).where(_ROW.id == client_id).values(changes))
 
 

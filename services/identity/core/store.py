@@ -207,13 +207,16 @@ def save_client(session: Session, client: Client) -> None:
     """Save a new or changed client. If the client exists, `is_disabled` and `ends_at` stay as an operator has set
     them."""
     row = _client_row(client)
-    updates = {name: value for name, value in row.items() if name not in ("is_disabled", "ends_at")}
+    updates = {name: value for name, value in row.items() if name not in ("is_disabled", "ends_at", "generation")}
     session.execute(upsert(tables.clients).values(row).on_conflict_do_update(index_elements=["id"], set_=updates))
 
 
 def set_client_end(session: Session, client_id: str, *, is_disabled: bool, ends_at: datetime | None) -> None:
     client = tables.clients
-    session.execute(update(client).where(client.c.id == client_id).values(is_disabled=is_disabled, ends_at=ends_at))
+    changes: dict[str, object] = {"is_disabled": is_disabled, "ends_at": ends_at}
+    if is_disabled:
+        changes["generation"] = client.c.generation + 1
+    session.execute(update(client).where(client.c.id == client_id).values(changes))
 
 
 def is_department(session: Session, name: str) -> bool:

@@ -99,6 +99,7 @@ clients = Table(
     Column("previous_secret_ends_at", Moment),
     Column("last_used_at", Moment),
     Column("use_recorded_since", Moment, nullable=False, server_default=text("now()")),
+    Column("generation", Integer, nullable=False, server_default="0"),  # see `Client.generation`
 )
 
 browser_sessions = Table(

@@ -13,6 +13,16 @@ CREATE FUNCTION notify_outbox() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify('outbox', ''); RETURN NULL; END $$;
 
+CREATE FUNCTION record_access_change() RETURNS trigger
+    LANGUAGE plpgsql
+    SET client_min_messages TO 'notice'
+    AS $$
+    BEGIN
+        INSERT INTO access_changes (key) VALUES (TG_ARGV[0] || ':' || (to_jsonb(coalesce(NEW, OLD)) ->> TG_ARGV[1]));
+        RAISE NOTICE 'onehall: access changed';
+        RETURN NULL;
+    END $$;
+
 CREATE FUNCTION refuse_change_of_access_log() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -33,6 +43,22 @@ CREATE FUNCTION refuse_removal_of_access_log() RETURNS trigger
 CREATE FUNCTION wake() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify(TG_TABLE_NAME, ''); RETURN NULL; END $$;
+
+CREATE TABLE access_changes (
+    id bigint NOT NULL,
+    key text NOT NULL,
+    transaction_id xid8 DEFAULT pg_current_xact_id() NOT NULL,
+    changed_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL
+);
+
+ALTER TABLE access_changes ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME access_changes_id_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
 
 CREATE TABLE access_log (
     id uuid NOT NULL,
@@ -241,6 +267,7 @@ CREATE TABLE clients (
     previous_secret_ends_at timestamp with time zone,
     last_used_at timestamp with time zone,
     use_recorded_since timestamp with time zone DEFAULT now() NOT NULL,
+    generation integer DEFAULT 0 NOT NULL,
     CONSTRAINT clients_access_token_seconds_check CHECK ((access_token_seconds > 0)),
     CONSTRAINT clients_id_token_alg_check CHECK ((id_token_alg = ANY (ARRAY['ES256'::text, 'RS256'::text]))),
     CONSTRAINT clients_refresh_token_seconds_check CHECK ((refresh_token_seconds > 0)),
@@ -883,9 +910,12 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0064');
+INSERT INTO alembic_version VALUES ('0065');
 
 INSERT INTO history VALUES (0);
+
+ALTER TABLE ONLY access_changes
+    ADD CONSTRAINT access_changes_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY access_log_checks
     ADD CONSTRAINT access_log_checks_pkey PRIMARY KEY (id);
@@ -1148,6 +1178,8 @@ ALTER TABLE ONLY visits
 ALTER TABLE ONLY web_sessions
     ADD CONSTRAINT web_sessions_pkey PRIMARY KEY (secret_hash);
 
+CREATE INDEX access_changes_by_transaction ON access_changes USING btree (transaction_id);
+
 CREATE INDEX access_log_by_time ON access_log USING btree (at, id);
 
 CREATE INDEX access_log_of_account ON access_log USING btree (account, at, id);
@@ -1309,6 +1341,20 @@ CREATE TRIGGER access_log_stays BEFORE TRUNCATE ON access_log FOR EACH STATEMENT
 CREATE TRIGGER forget_office_token AFTER DELETE ON upstream_links FOR EACH ROW EXECUTE FUNCTION forget_office_token();
 
 CREATE TRIGGER outbox_inserted AFTER INSERT ON outbox FOR EACH STATEMENT EXECUTE FUNCTION notify_outbox();
+
+CREATE TRIGGER record_access_change AFTER UPDATE ON accounts FOR EACH ROW WHEN (((NOT (old.roles <@ new.roles)) OR (NOT (new.paused_roles <@ old.paused_roles)) OR (new.assurance < old.assurance) OR ((old.roles <> '{}'::text[]) AND (((old.department IS DISTINCT FROM new.department) OR (old.hall IS DISTINCT FROM new.hall)) OR (old.region IS DISTINCT FROM new.region))) OR ((old.closed_at IS NULL) AND (new.closed_at IS NOT NULL)) OR ((old.disabled_at IS NULL) AND (new.disabled_at IS NOT NULL)))) EXECUTE FUNCTION record_access_change('account', 'subject');
+
+CREATE TRIGGER record_access_change AFTER UPDATE ON clients FOR EACH ROW WHEN (((new.is_disabled AND (NOT old.is_disabled)) OR (NOT (old.scopes <@ new.scopes)) OR (((((old.department IS DISTINCT FROM new.department) OR (old.organisation IS DISTINCT FROM new.organisation)) OR (old.hall IS DISTINCT FROM new.hall)) OR (old.ends_at IS DISTINCT FROM new.ends_at)) OR (old.generation IS DISTINCT FROM new.generation)))) EXECUTE FUNCTION record_access_change('client', 'id');
+
+CREATE TRIGGER record_access_change AFTER DELETE OR UPDATE ON company_members FOR EACH ROW WHEN (((old.accepted_at IS NOT NULL) AND (old.ended_at IS NULL))) EXECUTE FUNCTION record_access_change('delegation', 'id');
+
+CREATE TRIGGER record_access_change AFTER DELETE OR UPDATE ON mandates FOR EACH ROW WHEN (((old.accepted_at IS NOT NULL) AND (old.ended_at IS NULL))) EXECUTE FUNCTION record_access_change('delegation', 'id');
+
+CREATE TRIGGER record_access_change AFTER INSERT ON revoked_access_tokens FOR EACH ROW WHEN (true) EXECUTE FUNCTION record_access_change('token', 'jti');
+
+CREATE TRIGGER record_access_change AFTER UPDATE OF revoked_at ON token_families FOR EACH ROW WHEN (((old.revoked_at IS NULL) AND (new.revoked_at IS NOT NULL))) EXECUTE FUNCTION record_access_change('family', 'id');
+
+CREATE TRIGGER record_access_change AFTER DELETE ON visits FOR EACH ROW WHEN (true) EXECUTE FUNCTION record_access_change('visit', 'secret_hash');
 
 CREATE TRIGGER wake AFTER INSERT ON logout_notices FOR EACH STATEMENT EXECUTE FUNCTION wake();
 

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
+from datetime import datetime
 from typing import Any
 
 from authlib.oauth2.rfc6749 import InvalidRequestError, InvalidScopeError
@@ -67,13 +68,15 @@ class RepresentedPerson:
 
     `is_at_counter` means that a clerk acts for them. The person stands before the clerk, or somebody has brought their
     written authority. `details` say to what the
-    permission is limited (authorization details, RFC 9396).
+    permission is limited (authorization details, RFC 9396). `delegation` is the id of the mandate or membership.
     """
 
     subject: str
     way: str
     is_at_counter: bool = True
     details: dict[str, Any] | None = None
+    delegation: str | None = None
+    ends_at: datetime | None = None
 
 
 Resolver = Callable[[IssuingProvider, ActingPerson, str], RepresentedPerson | None]
@@ -95,18 +98,21 @@ def _resolve_presence(provider: IssuingProvider, acting: ActingPerson, token: st
 
 def _resolve_mandate(provider: IssuingProvider, acting: ActingPerson, token: str) -> RepresentedPerson | None:
     """Return the person who has given the permission to act for them (a mandate). `token` is the permission's id. It
-    need not be secret, because only the person who has received the permission can use it.
-
-    The permission is checked for each new token, and a token is valid for five minutes. So when the permission ends,
-    nobody can use it longer than that.
-    """
+    need not be secret, because only the person who has received the permission can use it."""
     # at the counter, people act for others only as clerks, not because of such a permission
     if acting.client.channel == presence.CHANNEL or not acting.client.first_party:
         return None
     mandate = mandates.load(provider.session, token)
     if mandate is None or mandate.agent != acting.account.subject or not mandate.is_live(provider.now):
         return None
-    return RepresentedPerson(mandate.principal, mandate.kind, is_at_counter=False, details=mandate.details)
+    return RepresentedPerson(
+        mandate.principal,
+        mandate.kind,
+        is_at_counter=False,
+        details=mandate.details,
+        delegation=mandate.id,
+        ends_at=mandate.ends_at,
+    )
 
 
 def _resolve_membership(provider: IssuingProvider, acting: ActingPerson, token: str) -> RepresentedPerson | None:
@@ -116,7 +122,9 @@ def _resolve_membership(provider: IssuingProvider, acting: ActingPerson, token: 
     member = companies.load_accepted(provider.session, token, acting.account.subject, provider.now)
     if member is None:
         return None
-    return RepresentedPerson(member.company, member.role, is_at_counter=False, details=member.details)
+    return RepresentedPerson(
+        member.company, member.role, is_at_counter=False, details=member.details, delegation=member.id
+    )
 
 
 RESOLVERS: dict[str, Resolver] = {
@@ -170,6 +178,8 @@ def issue(
         hall=acting.account.hall if is_at_counter else None,
         details=represented.details,
         checks=checks,
+        delegation=represented.delegation,
+        ends_at=represented.ends_at,
     )
     return issue_exchanged_token(provider, acting.client, exchanged) | {"issued_token_type": ACCESS_TOKEN}
 

@@ -8,7 +8,8 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
-from services.identity.oauth import access_token_validation
+from services.identity.core.base import rpc_in_transaction
+from services.identity.oauth import access_changes, access_token_validation
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.base import ProviderBase, rpc_with_provider
 from services.identity.oauth.endpoints import authorization, device_approval, end_session, router
@@ -27,6 +28,8 @@ class ProtocolEntrypoints(ProviderBase):
             return router.dispatch(self._provider(tx), endpoint, request)
 
     get_subject = rpc_with_provider(access_token_validation.get_subject)
+    get_token_validity = rpc_with_provider(access_token_validation.get_token_validity)
+    list_access_changes = rpc_in_transaction(access_changes.list_access_changes)
 
     @rpc
     def use_proof(self, proof: str, expires_at: float) -> bool:

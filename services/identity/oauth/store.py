@@ -203,9 +203,11 @@ def revoke_access_token(session: Session, jti: str, expires_at: datetime) -> Non
     session.execute(upsert(tables.revoked_access_tokens).values(row).on_conflict_do_nothing())
 
 
-def is_client_token_live(session: Session, client_id: str, jti: str) -> bool:
-    """Return whether a machine client's token is not revoked, and the client is not disabled."""
-    is_dead = or_(_GET_REVOKED.exists(), _IS_DISABLED.where(tables.clients.c.id == client_id))
+def is_client_token_live(session: Session, client_id: str, jti: str, generation: int) -> bool:
+    """Return whether a machine client's token is not revoked, and its client is enabled and in the same generation."""
+    client = tables.clients.c
+    has_ended = exists().where(client.id == client_id, client.is_disabled | (client.generation != generation))
+    is_dead = or_(_GET_REVOKED.exists(), has_ended)
     return not session.execute(select(is_dead), {"jti": jti}).scalar_one()
 
 

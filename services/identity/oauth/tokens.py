@@ -17,6 +17,7 @@ from joserfc import jws, jwt
 from joserfc.errors import JoseError
 
 from chassis.db.database import Session
+from chassis.domain.access_keys import DELEGATION_CLAIM, family_of
 from onehall.contracts import topology
 from onehall.contracts.actors import SILENT, WORK_SCOPE
 from onehall.contracts.events import EvidenceAnswered
@@ -189,6 +190,8 @@ def issue_client_token(
     """Issue a token for a machine client. The token names the client where another one names a person (`sub`, RFC 9068,
     section 2.2). There is no refresh token with it (RFC 6749, section 4.4.3)."""
     claims: dict[str, Any] = {"sub": client.id, "roles": [], "department": client.department, "jti": new_secret()}
+    if client.generation:
+        claims["generation"] = client.generation
     if client.organisation is not None:
         claims["organisation"] = client.organisation
     if client.hall is not None:
@@ -209,6 +212,8 @@ class ExchangedToken:
     `details` say to what the permission is limited (RFC 9396, section 9.1). At a counter, `hall` is the hall where the
     clerk works, `visit` is the hash of a secret that belongs to the citizen's visit, and `checks` say how the clerk
     made sure who the person is (`contracts.actors.CHECKS`). `visitor` is that person if the subject is their company.
+
+    `delegation` is the id of the mandate or membership, and `ends_at` is when it or the visit ends by itself.
     """
 
     subject: str
@@ -220,13 +225,15 @@ class ExchangedToken:
     visit: str | None = None
     checks: Collection[str] = ()
     visitor: str | None = None
+    delegation: str | None = None
+    ends_at: datetime | None = None
 
 
 def issue_exchanged_token(provider: IssuingProvider, client: Client, exchange: ExchangedToken) -> dict[str, Any]:
     """Issue a token with which a person acts for another person. It has no roles and no department, and there is no
     refresh token with it.
 
-    It is revoked together with the tokens of the person who acts. At a counter, it also ends with the citizen's visit.
+    It is revoked together with the tokens of the person who acts. It also ends with its mandate, membership or visit.
     """
     visit = f"{exchange.visit}." if exchange.visit else ""
     claims: dict[str, Any] = {
@@ -247,7 +254,12 @@ def issue_exchanged_token(provider: IssuingProvider, client: Client, exchange: E
         claims["visitor"] = exchange.visitor
     if exchange.details is not None:
         claims["authorization_details"] = [exchange.details]
-    life = _Life(provider.now, provider.dpop_jkt, EXCHANGED_LIFETIME)
+    if exchange.delegation is not None:
+        claims[DELEGATION_CLAIM] = exchange.delegation
+    lifetime = EXCHANGED_LIFETIME
+    if exchange.ends_at is not None:
+        lifetime = min(lifetime, exchange.ends_at - provider.now)
+    life = _Life(provider.now, provider.dpop_jkt, lifetime)
     return _api_token(provider.issuer, client, claims, exchange.scope, life)
 
 
@@ -271,6 +283,8 @@ class _Life:
 
 def _api_token(issuer: Issuer, client: Client, claims: dict[str, Any], scope: str, life: _Life) -> dict[str, Any]:
     lifetime = min(access_token_lifetime(client), life.max_lifetime)
+    if client.ends_at is not None:
+        lifetime = min(lifetime, client.ends_at - life.now)
     about = {"aud": AUDIENCE, "client_id": client.id, "scope": scope, "channel": client.channel}
     bound = {} if life.jkt is None else {"cnf": {"jkt": life.jkt}}
     token = issuer.sign(about | claims | bound, typ="at+jwt", now=life.now, lifetime=lifetime)
@@ -329,18 +343,6 @@ def _personal_claims(issuer: Issuer, client: Client, grantee: Grantee) -> dict[s
     # the API must ask this service which account the token belongs to. The token does not say it, because the client
     # can read the token and must not know the permanent id
     return claims | ({"subject_type": PAIRWISE} if client.subject_type == PAIRWISE else {})
-
-
-def family_of(claims: dict[str, Any]) -> str | None:
-    family_id, dot, _ = str(claims["jti"]).partition(".")
-    return family_id if dot else None
-
-
-def visit_of(claims: dict[str, Any]) -> str | None:
-    """Return the hash of the secret that belongs to a citizen's visit at a counter. Return None if the token does not
-    belong to a visit."""
-    parts = str(claims["jti"]).split(".")
-    return parts[1] if len(parts) > 2 else None
 
 
 def _token_response(access_token: str, scope: str, lifetime: timedelta, token_type: str = BEARER) -> dict[str, Any]:

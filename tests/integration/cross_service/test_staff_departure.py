@@ -112,6 +112,15 @@ def test_a_departed_officer_can_neither_claim_nor_be_assigned(office, officer):
     assert office.act(number, "claim", colleague)["number"] == number
 
 
+@pytest.mark.parametrize("action", ["accept", "release", "not_accept"])
+def test_a_departed_officer_takes_no_action_even_on_their_own_case(office, officer, action):
+    number = office.claimed(officer)
+    with office.database.transaction() as session:
+        staff_posts.take(session, post(officer.subject))
+    with pytest.raises(NotPermitted):
+        office.act(number, action, officer, versions="*")
+
+
 def test_cases_that_an_officer_keeps_are_not_locked(office, officer):
     kept = [office.claimed(officer) for _ in range(3)]
     office.hear(appointed(officer.subject, NOW, roles="officer supervisor"))

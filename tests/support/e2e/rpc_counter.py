@@ -8,9 +8,14 @@ import httpx2
 
 from cli.demo.stories import PASSWORD
 
-ONCE_IN_A_WHILE = ("identity.get_web_session", "identity.get_visit", "identity.answer_protocol jwks")
-"""Calls that are not counted, because the gateway makes them only every half minute. They say who the visitor is, or
-get the keys that prove it."""
+ONCE_IN_A_WHILE = (
+    "identity.get_web_session",
+    "identity.get_visit",
+    "identity.answer_protocol jwks",
+    "identity.list_access_changes",
+)
+"""Calls that are not counted, because the gateway makes them only now and then. They say who the visitor is, get the
+keys that prove it, or poll for access that has ended."""
 
 
 class Visitor:

@@ -286,7 +286,9 @@ class FakeRpc(Calls):
         given = {argument: value for argument, value in named.items() if value not in (None, False)}
         args = (*call.args, given) if given else call.args
         require_read_only(call.method, args)
-        self.calls.append((call.name, args, call.actor))
+        # the gateway polls this in the background, so it is no call of a request
+        if call.name != "identity.list_access_changes":
+            self.calls.append((call.name, args, call.actor))
         response = self.answers[call.name]
         if isinstance(response, Exception):
             raise response
@@ -327,6 +329,7 @@ DEFAULTS: dict[str, Any] = {
     "identity.list_mandates": {"received": [], "given": []},
     "identity.get_staff_names": {},
     "cases.get_city": None,
+    "identity.list_access_changes": {"keys": [], "cursor": "1/1:1:", "after": None},
     "cases.get_guide": {"life_events": [], "themes": [], "popular": [], "total": 0},
     "cases.get_offered_at": {"popular": [], "themes": [], "total": 0},
     "cases.get_overview": {"waiting": [], "under_way": NO_CASES, "offers": []},

@@ -13,7 +13,7 @@ from chassis.domain.deadline_recalculation import is_outdated, with_revision
 from services.cases.core import store
 from services.cases.core.handling import staff_notifications
 from services.cases.core.handling.staff_version_conflicts import versions_read
-from services.cases.core.locking_and_history import lock_or_reschedule, lock_with_clock
+from services.cases.core.locking_and_history import lock_for_actor, lock_or_reschedule
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import automatic_changes, deadlines
 from services.cases.rules.workflow.case import Case, Change
@@ -52,9 +52,11 @@ def lock_to_act(tx: Transaction, number: str, versions: Versions) -> tuple[Case,
     This makes a new version of the case, and so does everything else that the clock writes (`staff_version_conflicts`).
     Neither must stop an actor who has read the version before, so the new version counts as read.
 
-    Raise `NotFound` if there is no such case.
+    Raise `NotFound` if there is no such case, and `NotPermitted` if the actor has left their post.
     """
-    case, clock = lock_with_clock(tx.session, number)
+    locked = lock_for_actor(tx, number)
+    case = locked.case
+    clock = locked.clock
     versions = versions_read(tx, case, versions)
     if clock is None or not is_outdated(tx.calendars, clock):
         return case, versions

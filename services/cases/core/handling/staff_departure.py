@@ -13,7 +13,6 @@ from typing import Final
 from chassis.db import job_scheduler
 from chassis.domain import staff_posts
 from chassis.domain.staff_posts import Post
-from onehall.contracts.errors import NotPermitted
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import automatic_changes, roles
@@ -76,12 +75,6 @@ def release_own_cases(tx: Transaction) -> None:
         if case is not None and case.assignee == tx.actor.subject:
             item = tx.item(case.item, case.item_version)
             store.save_change(tx, automatic_changes.release(case, tx.now, item.procedure))
-
-
-def require_at_work(tx: Transaction) -> None:
-    """Raise `NotPermitted` if the actor no longer works in their post. Their token may still be valid."""
-    if not staff_posts.is_at_work(tx.session, tx.actor):
-        raise NotPermitted("claim")
 
 
 def _may_keep(tx: Transaction, post: Post, case: Case, since: datetime | None) -> bool:

@@ -136,6 +136,9 @@ class Client:
     previous_secret_hash: str | None = None
     previous_secret_ends_at: datetime | None = None
     last_used_at: datetime | None = None
+    generation: int = 0
+    """Rises when the client is disabled, or its secret is replaced at once. The tokens that it got for itself name
+    their generation, and end with it."""
 
     @property
     def is_public(self) -> bool:

@@ -7,6 +7,9 @@ import json
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
+from joserfc import jws
+
+from chassis.domain.access_keys import family_of
 from chassis.domain.working_days import age_on, day_of
 from onehall.contracts import id_numbers
 from onehall.contracts.errors import SessionEnded
@@ -19,8 +22,9 @@ from services.identity.core.transaction import Transaction
 from services.identity.delegation.mandate_requests.store import list_first
 from services.identity.oauth import refresh_tokens
 from services.identity.oauth import store as oauth_store
+from services.identity.oauth.access_token_validation import has_claimed_rights
 from services.identity.oauth.server import Provider
-from services.identity.oauth.tokens import Grantee, family_of, issue_tokens
+from services.identity.oauth.tokens import Grantee, issue_tokens
 from services.identity.oauth.web_sessions import counter_visits
 from services.identity.oauth.web_sessions import store as web_store
 
@@ -71,9 +75,12 @@ def use_web_session(provider: Provider, secret: str, *, is_idle: bool = False) -
     """
     secret_hash = hash_secret(secret)
     row = web_store.use_web_session(provider.session, secret_hash, provider.now, is_idle=is_idle)
-    if row is not None and row.access_token_expires_at - provider.now < _RENEW_BEFORE:
+    if row is None:
+        return None
+    tokens = _decrypt_tokens(provider.tx, row.tokens)
+    if _needs_renewal(row, tokens, provider.now):
         row = _renew(provider, secret_hash, is_idle=is_idle)
-    tokens = _decrypt_tokens(provider.tx, row.tokens) if row is not None else {}
+        tokens = _decrypt_tokens(provider.tx, row.tokens) if row is not None else {}
     if row is None or not tokens:
         return None
     return {
@@ -95,6 +102,17 @@ def use_web_session(provider: Provider, secret: str, *, is_idle: bool = False) -
     }
 
 
+def _needs_renewal(row: Any, tokens: dict[str, str], now: datetime) -> bool:
+    """Return whether the session's access token expires soon, or names rights that the person has lost."""
+    if row.access_token_expires_at - now < _RENEW_BEFORE:
+        return True
+    if not tokens:
+        return False
+    # the token comes from our own database, so its signature needs no check
+    claims = json.loads(jws.extract_compact(tokens["access_token"].encode()).payload)
+    return not has_claimed_rights(store.account_of(row), claims)
+
+
 def _renew(provider: Provider, secret_hash: str, *, is_idle: bool) -> Any | None:
     """Renew the tokens of a session. If two pages need this at the same time, they are renewed only once.
 
@@ -102,9 +120,12 @@ def _renew(provider: Provider, secret_hash: str, *, is_idle: bool) -> Any | None
     """
     session, now = provider.session, provider.now
     row = web_store.use_web_session(session, secret_hash, now, lock=True)
-    if row is None or row.access_token_expires_at - now >= _RENEW_BEFORE:
+    if row is None:
+        return None
+    stored = _decrypt_tokens(provider.tx, row.tokens)
+    if not _needs_renewal(row, stored, now):
         return row
-    refresh_token = _decrypt_tokens(provider.tx, row.tokens).get("refresh_token")
+    refresh_token = stored.get("refresh_token")
     tokens = _refresh(provider, row.client_id, refresh_token) if refresh_token else None
     if tokens is None:
         web_store.remove_web_session(session, secret_hash)

@@ -15,6 +15,7 @@ from authlib.oauth2 import OAuth2Error
 from sqlalchemy import delete, insert, select, update
 
 from chassis.db.database import Session
+from chassis.domain.access_keys import family_of
 from onehall.contracts import access
 from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded
 from services.identity.authentication.counter_presence.domain import (
@@ -40,7 +41,7 @@ from services.identity.delegation.mandates.counter_guardianships import require_
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.delegation import ExchangeRequest, exchange
 from services.identity.oauth.server import Provider
-from services.identity.oauth.tokens import ExchangedToken, family_of, issue_exchanged_token
+from services.identity.oauth.tokens import ExchangedToken, issue_exchanged_token
 from services.identity.oauth.web_sessions.store import is_verified
 
 MAX_DURATION = timedelta(minutes=20)
@@ -147,6 +148,8 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
         visit=row.secret_hash,
         checks=row.checks,
         visitor=_require_representative(provider, row),
+        delegation=row.membership or row.guardianship,
+        ends_at=row.ends_at,
     )
     token = issue_exchanged_token(provider, client.registration, exchanged)
     return {

@@ -89,8 +89,8 @@ def grant(
 def revoke(tx: Transaction, username: str, roles: Collection[str], *, by_office: bool = False) -> Post:
     """Take roles away from an account. If `roles` is empty, take all. Return its new post (roles, department and hall).
 
-    The person's next token does not have these roles. A token that was issued before keeps them until it expires. If no
-    role is left, all sessions and tokens end at once. Raise `NotFound`, `InvalidInput`, `NotPermitted`.
+    Tokens with these roles stop working. If no role is left, all sessions and tokens end.
+    Raise `NotFound`, `InvalidInput`, `NotPermitted`.
     """
     member = require_member(tx, username)
     missing = [role for role in roles if role not in member.post.roles]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from sqlalchemy import insert
 
+from chassis.domain.access_keys import family_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import SessionEnded
 from services.identity.authentication.counter_presence.commands import make_proof
@@ -13,7 +14,6 @@ from services.identity.authentication.counter_presence.store import has_given_co
 from services.identity.core.identifiers.tables import assurance_changes
 from services.identity.oauth import access_token_validation
 from services.identity.oauth import store as oauth_store
-from services.identity.oauth.tokens import family_of
 from services.identity.oauth.web_sessions import counter_visits
 from services.identity.oauth.web_sessions.commands import save_web_session, use_web_session
 from tests.support.identity.oauth_driver import claims_of

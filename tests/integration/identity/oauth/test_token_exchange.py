@@ -8,6 +8,7 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import select, text
 
+from chassis.domain.access_keys import family_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from onehall.contracts.id_numbers import with_check_digit
@@ -21,7 +22,6 @@ from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.delegation import ACCESS_TOKEN
-from services.identity.oauth.tokens import family_of
 from tests.support.identity.counter import show_card
 from tests.support.identity.oauth_driver import claims_of, race
 from tests.support.identity.token_exchange import citizen, clerk, presence

@@ -15,7 +15,7 @@ from joserfc.jwk import OctKey
 
 from gateway.auth.tokens import Keys, TokenRefused, Tokens
 from onehall.contracts.actors import MANDATE, Actor, Mandate
-from onehall.contracts.errors import ServiceUnavailable, SessionEnded
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.fakes import BASE, CASE, KEY, OTHER_KEY, FakeRpc, bearer, make_gateway_client, make_token
 
 
@@ -133,23 +133,6 @@ def test_401_and_403_have_a_www_authenticate_challenge() -> None:
     assert 'error="insufficient_scope", scope="cases"' in narrow.headers["www-authenticate"]
     assert narrow.headers["content-type"] == "application/problem+json"
     assert client.get("/api/v1/cases/OH-1", headers={"Authorization": "Basic YTpi"}).status_code == 401
-
-
-def test_on_behalf_token_of_the_counter_is_checked_on_every_request() -> None:
-    rpc = FakeRpc({"cases.get_case": {"number": "OH-1"}, "identity.get_subject": "sub-1"})
-    client, token = make_gateway_client(rpc), make_token(channel="hall", client_id="hall", act={"sub": "clerk-1"})
-    headers = {"Authorization": f"Bearer {token}"}
-    assert client.get("/api/v1/cases/OH-1", headers=headers).status_code == 200
-    # the citizen has closed the account. The token was valid a moment ago, and the gateway still has it cached
-    rpc.answers["identity.get_subject"] = SessionEnded()
-    refused = client.get("/api/v1/cases/OH-1", headers=headers)
-    assert refused.status_code == 401
-    assert 'error="invalid_token"' in refused.headers["www-authenticate"]
-    assert len(rpc.of("identity.get_subject")) == 2
-    agent = make_token(act={"sub": "agent-1"}, authorization_details=[LIMIT])
-    for other in (make_token(), agent, make_token(channel="hall", client_id="hall", roles=["clerk"])):
-        assert client.get("/api/v1/cases/OH-1", headers={"Authorization": f"Bearer {other}"}).status_code == 200
-    assert len(rpc.of("identity.get_subject")) == 2, "only tokens from the counter cost a call each time"
 
 
 def test_cached_token_expires() -> None:

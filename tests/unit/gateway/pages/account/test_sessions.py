@@ -77,10 +77,6 @@ def test_ending_a_session_or_app_needs_confirmation(
     done = gateway.post(END, data=posted | {"sure": "yes"}, headers=SAME_ORIGIN)
     assert (done.status_code, done.headers["location"]) == (303, f"{PAGE}?told={posted['what']}")
     assert rpc.of(f"identity.{call}") == [arguments]
-    # this process has forgotten the session, and asks `identity` again
-    before = len(rpc.of("identity.get_web_session"))
-    gateway.get(PAGE)
-    assert len(rpc.of("identity.get_web_session")) == before + 1
 
 
 GIVEN = {

@@ -39,7 +39,8 @@ def failing(error: Any) -> GatewayClient:
 
 class _Failing(dict[str, Any]):
     def __init__(self, known: dict[str, Any], error: Any) -> None:
-        super().__init__({name: known[name] for name in ("identity.get_web_session", "identity.answer_protocol")})
+        kept = ("identity.get_web_session", "identity.answer_protocol", "identity.list_access_changes")
+        super().__init__({name: known[name] for name in kept})
         self["cases.get_item"] = ITEM
         self._error = error
 
