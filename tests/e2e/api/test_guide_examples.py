@@ -129,10 +129,12 @@ def test_the_quick_start_prints_what_it_shows_twice_in_a_row(platform: Platform,
 
     for printed in (first, second):
         # these warnings name earlier cases, and the page shows the output of a new demo
-        without_repeats = re.sub(r'"[a-z-]+:\d[\d-]*",?', "", printed)
+        without_sentences = re.sub(r"(?m)^.*`confirmed`: [a-z-]+:\d[\d-]*\n", "", printed)
+        without_repeats = re.sub(r'"[a-z-]+:\d[\d-]*",?', "", without_sentences)
         assert mask_numbers(without_repeats) == mask_numbers("".join(outputs))
         (number,) = re.findall(r'"number":"(\d+)"', printed)
         assert f'"subject":"{number}"' in printed
+    assert "This holder already has" in second
     assert "warnings: []" not in second
     assert not re.search("other-person|photo-missing", first + second)
     (card,) = PdfReader(checkout / "card.pdf").pages

@@ -64,7 +64,7 @@ def test_a_case_goes_from_its_filing_to_its_result(
     version = f'"{case["sequence"]}"'
     with pytest.raises(Problem) as warned:
         officer.act_on_case(number, {"action": "approve"}, if_match=version)
-    assert "other-person" in warned.value.warnings
+    assert "other-person:form" in warned.value.warnings
     officer.act_on_case(number, {"action": "approve", "confirmed": warned.value.warnings}, if_match=version)
     assert department_api.get_case(number)["decision"] == "approved"
     assert [entry["event"] for entry in department_api.get_history(number)][:2] == ["case.submitted", "case.accepted"]

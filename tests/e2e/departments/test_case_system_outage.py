@@ -30,11 +30,10 @@ from services.notify.kinds.table import OF_NOBODY
 from services.notify.kinds.topics import WORK_DIGEST
 from tests.chaos.support.faults import replaced_process
 from tests.support.cases.transactions import SHIPPED, opened
-from tests.support.factories.case_actions import complete_action
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF
 from tests.support.fakes.case_systems import OFFICIAL, api_of, register_system
-from tests.support.fakes.sample_case_system import DOCUMENT, ITEM
+from tests.support.fakes.sample_case_system import DOCUMENT, ITEM, ORIGINALS
 from tests.support.servers.command_line import standard_input
 from tests.support.servers.processes import wait_until
 
@@ -100,12 +99,8 @@ class Office:
         return {name: self.query("cases", statement, **values) for name, statement in _STORED.items()}
 
     def act(self, number: str, action: str, headers: dict[str, str], **more: Any) -> httpx2.Response:
-        def send(members: dict[str, Any]) -> httpx2.Response:
-            return self.api.post(f"/api/v1/cases/{number}/actions", json={"action": action, **members}, headers=headers)
-
-        return complete_action(
-            number, {"official": OFFICIAL, **more}, send, lambda path: self.api.get(f"/api/v1{path}").json()
-        )
+        payload = {"action": action, "official": OFFICIAL, **more}
+        return self.api.post(f"/api/v1/cases/{number}/actions", json=payload, headers=headers)
 
     def note(self, number: str, headers: dict[str, str]) -> httpx2.Response:
         payload = {"text": "Seen in our register.", "official": OFFICIAL}
@@ -188,7 +183,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     people.sign_in("supervisor").post("/api/v1/cases/assignments", json=assignment).raise_for_status()
     earlier = {number: key() | {"If-Match": f'"{read(number)["sequence"]}"'} for number in accepted}
     for number in accepted:
-        office.act(number, "accept", earlier[number]).raise_for_status()
+        office.act(number, "accept", earlier[number], seen=ORIGINALS).raise_for_status()
     waiting, claimed, decided = accepted
     office.note(waiting, key("note")).raise_for_status()
     handed_in = office.hand_in(waiting, key("file")).raise_for_status().json()
@@ -255,7 +250,9 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     assert refusals == dict.fromkeys(late, (403, "assignment"))
 
     # what was done before it went down counts as done, and the response says that the case is no longer its own
-    repeated = [office.act(number, "accept", earlier[number]).raise_for_status().json() for number in accepted]
+    repeated = [
+        office.act(number, "accept", earlier[number], seen=ORIGINALS).raise_for_status().json() for number in accepted
+    ]
     assert [(case["status"], case["assigned"]) for case in repeated] == [
         ("accepted", "nobody"),
         ("accepted", "colleague"),

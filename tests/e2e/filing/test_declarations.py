@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from cli.demo.staff_actions import hand_in_photo
 from cli.demo.stories import ITEM
 from tests.harness.variants import also_in_full
 from tests.support.checks.accessibility import require_for_everybody
@@ -47,6 +48,7 @@ def test_a_document_is_declared_and_checked_after_the_decision(browser, base, pl
         press(citizen, "declaration.send")
         expect(citizen.locator("#declared h3")).to_have_count(1)
 
+        hand_in_photo(people.sign_in("citizen2"), number)
         people.close(number)
         officer.goto("/work")
         follow(officer.get_by_role("link", name=translate("work.shown-to-check")))
