@@ -70,7 +70,8 @@ def test_an_action_whose_service_is_killed_is_done_once_and_responds_503(platfor
     ):
         # while the service starts, the action would wait in vain
         number = people.file_until_answered()
-        pending = background.submit(people.act, "clerk", number, "accept")
+        originals = ["identity-card", "photo", "ground-proof"]
+        pending = background.submit(people.send_action, "clerk", number, "accept", seen=originals)
         failpoint.wait()
         kill(cases)
         with running(["services.cases"], extra_replica_environment(platform, "cases")):

@@ -74,6 +74,10 @@ class Load:
             except httpx2.TransportError as error:
                 self.statuses[type(error).__name__] += 1
                 return None
+            except httpx2.HTTPStatusError as error:
+                # the upload of a photo has failed, or another request that prepares an approval
+                self.statuses[error.response.status_code] += 1
+                return None
             self.statuses[response.status_code] += 1
             # done by an earlier attempt whose response was lost
             return response if response.is_success or response.status_code == httpx2.codes.CONFLICT else None
