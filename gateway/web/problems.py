@@ -50,6 +50,7 @@ CROSS_SITE = Problem(403, "cross-site")
 OPENED_BY_ANOTHER = Problem(409, "opened-by-another")
 HANDLED_ELSEWHERE = Problem(403, "handled-elsewhere")
 OWN_CASE = Problem(403, "own-case")
+OTHER_HALL = Problem(403, "other-hall")
 COUNTER_ONLY = Problem(403, "counter-only")
 NO_AGENTS = Problem(403, "no-agents")
 ANSWER_WITHHELD = Problem(403, "answer-withheld")
@@ -190,6 +191,7 @@ def problem_of(error: Exception) -> Problem:
     if isinstance(error, errors.NotPermitted):
         reasons = {
             errors.OWN_CASE: OWN_CASE,
+            errors.OTHER_HALL: OTHER_HALL,
             errors.COUNTER_ONLY: COUNTER_ONLY,
             errors.NO_AGENTS: NO_AGENTS,
             errors.ANSWER_WITHHELD: ANSWER_WITHHELD,

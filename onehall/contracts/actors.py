@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import re
 import secrets
+from collections.abc import Container
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -51,6 +52,7 @@ STAFF_ROLES = ("clerk", "officer", "supervisor", "editor", "operator", "auditor"
 """The roles of staff. If an account has several, they are always in this order. Supervisors and editors are also
 officers."""
 COMPANY_PREFIX = "company:"
+_NOT_SENT = ("successors", "looked_up")
 
 
 def is_company(subject: str) -> bool:
@@ -121,6 +123,7 @@ class Actor:
       they belong or belonged within a year. It gives no right: their cases count as the actor's own.
     - `visitor`: the member or guardian who is at the counter while a clerk acts for their company or ward.
     - `successors`: who has inherited whose work. Like `region`, it comes from the services and not from the request.
+    - `looked_up`: the numbers of other halls' cases that this clerk may open for now. It comes from `cases`.
     - `leader_region`: the city or district whose report a leader reads. It comes from the token. Ask `is_leader` first.
     - `is_silent`: the person has signed in without typing anything, as inside WeChat. Anybody may hold their phone.
     """
@@ -146,6 +149,7 @@ class Actor:
     successors: Successors = field(default=NO_SUCCESSORS, repr=False)
     leader_region: str | None = None
     is_silent: bool = False
+    looked_up: Container[str] = field(default=(), repr=False, compare=False)
 
     def __post_init__(self) -> None:
         # such a client never gets the person's staff roles, department or hall, whatever its token says
@@ -279,7 +283,7 @@ class Actor:
         return scope in self.scopes or (scope == _READS_CASES and not _MORE_SCOPES.isdisjoint(self.scopes))
 
     def to_dict(self) -> dict[str, Any]:
-        sent = {name: getattr(self, name) for name in self.__dataclass_fields__ if name != "successors"}
+        sent = {name: getattr(self, name) for name in self.__dataclass_fields__ if name not in _NOT_SENT}
         return sent | {"mandate": self.mandate.to_dict() if self.mandate else None}
 
     @classmethod

@@ -52,6 +52,11 @@ APPLICANT = "applicant"
 """An argument of `NotPermitted`: only the applicant may still do this, and no longer the partner that has filed."""
 
 
+OTHER_HALL = "other-hall"
+"""An argument of `NotPermitted`: the clerk's hall does not serve the case. They need the person's visit, or their whole
+phone or ID number."""
+
+
 ELSEWHERE = "elsewhere"
 """An argument of `NotPermitted`: another department or region handles the case."""
 
@@ -83,7 +88,7 @@ OWN_CASE = "own-case"
 
 class NotPermitted(ServiceError):
     """Raised when the caller may see something, but may not do this with it. Args: the action, and perhaps
-    `SECOND_OFFICER`, `ANOTHER_OFFICER`, `ASSIGNMENT`, `APPLICANT`, `ELSEWHERE` or `OWN_CASE`."""
+    `SECOND_OFFICER`, `ANOTHER_OFFICER`, `ASSIGNMENT`, `APPLICANT`, `ELSEWHERE`, `OTHER_HALL` or `OWN_CASE`."""
 
 
 DAMAGED_PHOTO = "damaged-photo"

@@ -33,6 +33,22 @@ def is_of_other_township(actor: Actor, township: str | None) -> bool:
     return are_different_townships(actor.township, township)
 
 
+def is_served_at_hall(clerk: Actor, region: str) -> bool:
+    """Whether the clerk's hall serves the cases that `region` decides, for all departments: those of its own region,
+    and those of the city and the province above it, which it accepts and hands over.
+
+    A hall that is not in the directory serves none. Like an officer, a clerk without a hall works for all regions.
+    """
+    if clerk.region is None:
+        return clerk.hall is None
+    return is_within(region, clerk.region) or region[:_COUNTY] in list_enclosing(clerk.region)
+
+
+def list_enclosing(region: str) -> list[str]:
+    """Return the codes of the province and the city in which a region lies."""
+    return [region[:digits].ljust(_COUNTY, "0") for digits in (2, 4)]
+
+
 def area_of(actor: Actor) -> str | None:
     """Return the area in which the actor is competent, as the digits with which the codes of its regions begin. Return
     None if they are competent everywhere."""

@@ -142,6 +142,7 @@ TABLES: Final[Tables] = {
     "progress_access": _of_case(Withheld("the state of a secret")),
     "case_file_changes": _of_case(_DERIVED),
     # An approval deletes the row. So does closing the account, if the case has ended.
+    "looked_up_cases": _of_case(_INTERNAL, mentions="clerk"),
     "result_entries": _of_case(_INTERNAL),
     "second_officer_requests": _of_case(_INTERNAL, mentions="asked_by ended_by"),
     # Only staff's steps have a form. What applicants add to their own steps is in `attachments`.

@@ -12,7 +12,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Relation, Target, relation
 from onehall.contracts.errors import CaseNotClosed, Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.events import CaseEvent
-from onehall.contracts.regions import is_competent
+from onehall.contracts.regions import is_competent, is_served_at_hall
 from services.rating.rating_record import GOOD
 from services.rating.townships import COUNTY, read_township
 
@@ -113,8 +113,8 @@ def require_comment(comment: object) -> str | None:
 
 
 def may_see(actor: Actor, department: str, region: str, case: Target, township: str | None = None) -> bool:
-    """Return whether the actor may see the rating of a case. This is so for its author, every clerk, and the competent
-    officers and API clients. Staff with a conflict of interest see none."""
+    """Return whether the actor may see the rating of a case. This is so for its author, the clerks whose hall
+    serves its region, and the competent officers and API clients. Staff with a conflict of interest see none."""
     if actor.subject == actor.client:
         return is_competent(actor, department, region, case.item) and actor.has_scope("cases")
     related = relation(actor, case)
@@ -124,7 +124,7 @@ def may_see(actor: Actor, department: str, region: str, case: Target, township: 
         return actor.speaks_for_applicant and related is Relation.APPLICANT
     if related is not Relation.NONE:
         return related is Relation.APPLICANT
-    if actor.has_role("clerk"):
+    if actor.has_role("clerk") and is_served_at_hall(actor, region):
         return True
     return actor.has_role("officer") and is_competent(actor, department, region, case.item, township)
 

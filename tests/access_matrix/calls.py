@@ -115,7 +115,7 @@ class Calls:
     def _who_calls(self, row: Row) -> Iterator[str]:
         """Return the callers with whom a route is tried. Those who are refused come first, because the others may
         change the object."""
-        able = [name for name in self._callers if self.can_call(name, row)]
+        able = [name for name in self._callers if self.can_call(name, row) and name not in row.skips]
         yield from (name for name in able if name not in row.may)
         allowed = [name for name in able if name in row.may]
         yield from allowed[: 0 if row.is_spared else 1 if row.is_once else None]

@@ -5,6 +5,8 @@
 # the form of a page posts: a page that is told there what it is about needs its row all the same.
 #   names   what the address (or the body) names, of `objects`; several words if it may name several kinds
 #   may     who is let in; left out, these are all who may know of the object
+#   also    who is let in besides, and gets only a part
+#   skips   who does not call it, because that would let them in elsewhere
 #   sends   the body, or the query of a GET: so wrong that whoever is let in changes nothing
 #   tells   who is refused and still learns that the object exists, of `told`
 #   once    it cannot be done twice: the first of those who may does it, to an object of its own
@@ -28,16 +30,16 @@ groups:
 # Who may know that there is such an object. For everybody else the answer is the same as for one that does not exist.
 # How each is made: `personal_objects.py` and `department_objects.py`.
 objects:
-  case: applicant clerks department
-  filed-case: applicant clerks department partner
-  asked-case: applicant clerks department other-officer
-  case-to-correct: applicant clerks department
-  rated-case: applicant clerks department
-  result: applicant clerks department
-  case-notice: applicant clerks department
+  case: applicant clerk department
+  filed-case: applicant clerk department partner
+  asked-case: applicant clerk department other-officer
+  case-to-correct: applicant clerk department
+  rated-case: applicant clerk department
+  result: applicant clerk department
+  case-notice: applicant clerk department
   certificate: citizen
-  document: applicant clerks department
-  joint-case: citizen counter clerks department
+  document: applicant clerk department
+  joint-case: citizen counter clerk department
   draft: applicant
   booking: applicant clerk
   document-of-draft: applicant
@@ -46,9 +48,9 @@ objects:
   draft-of-partner: partner
   document-of-partner: partner
   upload-of-partner: partner
-  evidence: citizen counter clerks other-officer other-program
+  evidence: citizen counter clerk other-officer other-program
   evidence-request: department
-  rating: citizen clerks department
+  rating: citizen clerk department
   rectification: citizen officers
   anonymous-rating: officers
   message: citizen officers
@@ -81,6 +83,9 @@ objects:
   record-register:
 
 told:
+  other-hall:
+    who: clerk-elsewhere
+    because: Clerks are told how to reach what another hall's clerks may see. This holds for every route.
   whom-to-ask:
     who: other-officer officer-elsewhere
     because: Officers know that cases exist, and are told whom to ask (docs/develop/reasons/cases.md).
@@ -98,14 +103,15 @@ routes:
     sends: {item: residence-permit, form: {}, applicant: {name: 陈晓明, id_number: "{id_number}"}, reference: "-"}
   GET /api/v1/cases/{number}: {names: case asked-case}
   GET /api/v1/cases/{number}/history: {names: case}
+  GET /api/v1/cases/{number}/progress: {names: case, also: clerk-elsewhere}
   POST /api/v1/cases/{number}/actions: {names: case filed-case, sends: {action: x}, tells: whom-to-ask}
   POST /api/v1/cases/{number}/references: {names: case, may: system, sends: {reference: "-"}}
   POST /api/v1/cases/assignments: {names: case, may: officers officer-elsewhere other-officer, sends: {to: [x]}}
-  GET /api/v1/cases/{number}/notes: {names: case, may: clerks officers}
-  POST /api/v1/cases/{number}/notes: {names: case, may: clerks officers system, sends: {text: ""}}
+  GET /api/v1/cases/{number}/notes: {names: case, may: clerk officers}
+  POST /api/v1/cases/{number}/notes: {names: case, may: clerk officers system, sends: {text: ""}}
   GET /api/v1/cases/{number}/questions: {names: case}
   POST /api/v1/cases/{number}/questions: {names: case, may: clerk officers system, sends: {text: ""}}
-  POST /api/v1/cases/{number}/answer: {names: case, may: applicant clerks officers system, sends: {text: ""}}
+  POST /api/v1/cases/{number}/answer: {names: case, may: applicant clerk officers system, sends: {text: ""}}
   POST /api/v1/cases/{number}/answer/photos: {names: case, may: applicant, sends: {file: scan.txt}}
   GET /api/v1/cases/{number}/answer-changes: {names: case}
   GET /api/v1/cases/{number}/steps: {names: case}
@@ -137,7 +143,7 @@ routes:
   GET /api/v1/cases/{number}/encounters: {names: rated-case}
   POST /api/v1/cases/{number}/encounters/{sequence}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
   PUT /api/v1/cases/{number}/encounters/{sequence}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
-  GET /api/v1/cases/{number}/rating: {names: rated-case, may: citizen clerks department}
+  GET /api/v1/cases/{number}/rating: {names: rated-case, may: citizen clerk department}
   POST /api/v1/cases/{number}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
   PUT /api/v1/cases/{number}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
 
@@ -205,10 +211,14 @@ routes:
   DELETE /api/v1/standard-texts/{text}: {names: standard-text, may: supervisor}
 
   # named by the query or the body
-  GET /api/v1/deliveries: {names: case, may: applicant clerks department operator, sends: {case: "{number}"}}
+  GET /api/v1/deliveries: {names: case, may: applicant clerk department operator, sends: {case: "{number}"}}
   POST /api/v1/messages: {names: case, may: citizen, sends: {kind: question, text: "Where?", case: "{number}"}, once: true}
   GET /api/v1/access-log: {names: person, may: citizen auditor, sends: {subject: "{subject}"}}
-  POST /api/v1/cases/search: {names: person, may: clerks officers officer-elsewhere other-officer, sends: {id_number: "{id_number}"}}
+  POST /api/v1/cases/search:
+    names: person
+    may: clerks officers officer-elsewhere other-officer
+    skips: clerk-elsewhere
+    sends: {id_number: "{id_number}"}
 
   # for the platform's own programs
   POST /api/v1/contacts: {names: person, may: "", sends: {subjects: ["{subject}"]}}
@@ -238,12 +248,12 @@ routes:
   PUT /oauth/register/{client_id}: {names: client}
   DELETE /oauth/register/{client_id}: {names: client}
 
-  GET /cases/{number}: {names: case result asked-case, tells: whom-to-ask}
+  GET /cases/{number}: {names: case result asked-case, also: clerk-elsewhere, tells: whom-to-ask}
   POST /cases/{number}/actions: {names: case, sends: {action: x}, tells: whom-to-ask}
   GET /cases/{number}/steps/{step}: {names: case}
   POST /cases/{number}/steps/{step}: {names: case}
-  POST /cases/{number}/answer: {names: case, may: applicant clerks officers}
-  POST /cases/{number}/notes: {names: case, may: clerks officers}
+  POST /cases/{number}/answer: {names: case, may: applicant clerk officers}
+  POST /cases/{number}/notes: {names: case, may: clerk officers}
   GET /cases/{number}/forms/{document}/print: {names: case, spared: its service has no form that is filled in online}
   POST /cases/{number}/documents/{document}: {names: case, may: applicant, sends: {file: scan.txt}}
   POST /cases/{number}/confirmations: {names: case, may: applicant, sends: {_confirm: x}}
@@ -286,10 +296,10 @@ routes:
   GET /cases/{number}/result/file: {names: result}
   GET /cases/{number}/package: {names: result, may: officers}
   POST /cases/{number}/result/revocation: {names: result, may: officers, sends: {reason: x}}
-  GET /cases/{number}/encounters: {names: rated-case, may: citizen clerks officers}
-  GET /cases/{number}/rating: {names: rated-case, may: citizen clerks officers}
+  GET /cases/{number}/encounters: {names: rated-case, may: citizen clerk officers}
+  GET /cases/{number}/rating: {names: rated-case, may: citizen clerk officers}
   POST /cases/{number}/rating: {names: rated-case, may: citizen, sends: {change: 1, score: 1}}
-  GET /cases/{number}/encounters/{sequence}/rating: {names: rated-case, may: citizen clerks officers}
+  GET /cases/{number}/encounters/{sequence}/rating: {names: rated-case, may: citizen clerk officers}
   POST /cases/{number}/encounters/{sequence}/rating: {names: rated-case, may: citizen, sends: {change: 1, score: 1}}
   GET /cases/{number}/rectification: {names: rectification}
   POST /cases/{number}/rectification: {names: rectification, sends: {action: x, rectification: "{rectification}"}}
@@ -297,7 +307,7 @@ routes:
   GET /hall/visit/cases/{number}/receipt: {names: case, may: counter}
   POST /hall/visit/cases/{number}/next: {names: case, may: counter, sends: {action: deliver}}
   GET /cases/{number}/receipts/{sequence}: {names: case}
-  POST /cases/{number}/undo: {names: case, may: counter clerks officers, sends: {_entry: 1}}
+  POST /cases/{number}/undo: {names: case, may: counter clerk officers, sends: {_entry: 1}}
   POST /cases/{number}/call: {names: case, may: clerk officers, sends: {outcome: x}}
   POST /cases/{number}/missing: {names: case, may: clerk officers, sends: {call_note: photo}}
   GET /certificates/{number}: {names: certificate}

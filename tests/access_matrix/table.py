@@ -31,6 +31,7 @@ class Row:
     sends: dict[str, Any]
     is_once: bool
     is_spared: bool
+    skips: frozenset[str] = frozenset()
 
     @property
     def method(self) -> str:
@@ -61,16 +62,25 @@ def rows() -> Iterator[Row]:
     for route, entry in _entries():
         for names in entry["names"].split():
             seen_by = _callers(_table()["objects"][names])
+            may = _callers(entry["may"]) if "may" in entry else seen_by
+            tells = _told(entry["tells"]) if "tells" in entry else frozenset()
+            if "clerk" in seen_by:
+                tells |= _told("other-hall")
             yield Row(
                 route=route,
                 names=names,
                 seen_by=seen_by,
-                may=_callers(entry["may"]) if "may" in entry else seen_by,
-                tells=_callers(_table()["told"][entry["tells"]]["who"]) if "tells" in entry else frozenset(),
+                may=may | _callers(entry.get("also")),
+                tells=tells,
                 sends=entry.get("sends", {}),
                 is_once=entry.get("once", False),
                 is_spared="spared" in entry,
+                skips=_callers(entry.get("skips")),
             )
+
+
+def _told(name: str) -> frozenset[str]:
+    return _callers(_table()["told"][name]["who"])
 
 
 def _entries() -> Iterator[tuple[str, dict[str, Any]]]:

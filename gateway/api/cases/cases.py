@@ -15,6 +15,7 @@ from gateway.api.cases import partner_filing
 from gateway.api.cases.case_filters import CaseFilterParams
 from gateway.api.cases.case_schemas import Case, CaseFiling, CaseList, History
 from gateway.api.cases.parameters import IdempotencyKey, Purpose
+from gateway.api.cases.progress_schemas import Progress
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
 from gateway.rpc.methods import cases
@@ -61,6 +62,12 @@ async def list_cases(
 async def get_case(services: Services, actor: CasesActor, number: str, purpose: Purpose = None) -> Response:
     case = await services.by(actor).call(cases.get_case, number, purpose)
     return JSONResponse(case, headers=etags.etag(case))
+
+
+@router.get("/{number:code}/progress", response_model=Progress)
+async def get_case_progress(services: Services, actor: CasesActor, number: str) -> Response:
+    """Get the status and the dates of a case, without personal data. Clerks also get those of other halls."""
+    return JSONResponse(await services.by(actor).call(cases.get_progress_by_number, number))
 
 
 @router.get("/{number:code}/history", response_model=History)

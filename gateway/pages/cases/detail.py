@@ -23,6 +23,7 @@ from gateway.pages.cases import (
     progress_by_code,
     question_thread,
     staff_view,
+    status_text,
     step_records,
 )
 from gateway.pages.cases.for_whom import describe_for_whom, is_corrected
@@ -49,7 +50,7 @@ from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.outcome_words import find_wording
 from gateway.web.page import Page, ThisPage
 from gateway.web.problems import describe_error
-from onehall.contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
+from onehall.contracts.errors import OTHER_HALL, ActionNotAllowed, CaseChanged, Fault, InvalidInput, NotPermitted
 
 router = Router(prefix="/cases")
 
@@ -59,13 +60,24 @@ NOTHING_POSTED: Final = FormData()
 @router.get("/{number:code}")
 async def show_case(page: ThisPage, number: str) -> Response:
     seen_at = clock.timestamp()
-    file = await read_file(page, number)
+    try:
+        file = await read_file(page, number)
+    except NotPermitted as refusal:
+        if OTHER_HALL not in refusal.args:
+            raise
+        return await _show_progress_only(page, number)
     if _is_mine(page, file["case"]):
         page.note_case_seen(number, seen_at, _find_last_change(file))
         # A closed case needs its second RPC for the rating.
         if file["case"]["status"] != "closed":
             await page.mark_seen_cases_read()
     return await show_page(page, number, file=file)
+
+
+async def _show_progress_only(page: Page, number: str) -> Response:
+    progress = await page.call(cases.get_progress_by_number, number)
+    stands = status_text.for_anybody(progress, page.translate)
+    return page.render("cases/progress_at_other_hall.html", case=progress, tasks=progress["tasks"], stands=stands)
 
 
 def _find_last_change(file: CaseFile) -> float:

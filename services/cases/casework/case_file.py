@@ -15,7 +15,15 @@ from chassis.domain.responses.result_drafts import ResultDraft
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts
-from onehall.contracts.errors import ELSEWHERE, OWN_CASE, ActionNotAllowed, NotFound, NotPermitted, UnreadableForm
+from onehall.contracts.errors import (
+    ELSEWHERE,
+    OTHER_HALL,
+    OWN_CASE,
+    ActionNotAllowed,
+    NotFound,
+    NotPermitted,
+    UnreadableForm,
+)
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.responses.form_versions import AnswerChangeList
 from services.cases.casework import earlier_cases, joint_case_file, offer_views, result_draft, second_attempts
@@ -496,7 +504,7 @@ def _is_viewing(colleague: dict[str, Any], reader: Actor) -> bool:
 
 def _explain_refusal(actor: Actor, case: Case) -> Exception:
     refusal = roles.error_for_stranger(actor, case, "get_case_file")
-    is_other_department = isinstance(refusal, NotPermitted) and OWN_CASE not in refusal.args
+    is_other_department = isinstance(refusal, NotPermitted) and {OWN_CASE, OTHER_HALL}.isdisjoint(refusal.args)
     return NotPermitted(*refusal.args, ELSEWHERE) if is_other_department else refusal
 
 

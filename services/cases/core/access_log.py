@@ -33,6 +33,12 @@ def log_officer_access(tx: Transaction, cases: Iterable[Case]) -> None:
     record_all(tx.session, DataViewed, tx.actor, entries, tx.now)
 
 
+def log_clerk_access(tx: Transaction, case: Case, what: str) -> None:
+    """Report an access by a clerk who has no role in the case."""
+    viewer = Viewer(tx.actor.subject, states.CLERK, access.COUNTER)
+    _emit(tx, DataAccess(viewer, case.applicant, what, case.number, viewer.purpose))
+
+
 def log_official_access(tx: Transaction, account: str, number: str, what: str = access.CASE) -> None:
     """Report an access to the case by an official who has worked on it in the department's own system."""
     viewer = Viewer(roles.post_of(tx.actor.subject), states.OFFICER, access.HANDLING)

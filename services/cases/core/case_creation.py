@@ -10,7 +10,7 @@ from prometheus_client import Counter
 from chassis.db.database import after_commit
 from onehall.contracts.region_code import RegionCode
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core import store
+from services.cases.core import clerk_reach, store
 from services.cases.core.duplicate_claims.commands import index_answers
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ForWhom
@@ -20,7 +20,7 @@ from services.cases.core.parties import stated_company
 from services.cases.core.store import Filed, Filing
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import filing_day
-from services.cases.rules.workflow import actions
+from services.cases.rules.workflow import actions, roles
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import AT_HALL
 
@@ -37,6 +37,9 @@ def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> File
     if inserted is None:
         return None
     case = _record_parties(tx, filing, inserted.case)
+    if roles.is_clerk_at_counter(filing.by):
+        # at a hall that is not in the directory, the clerk could otherwise not accept what they have just filed
+        clerk_reach.remember_lookup(tx.session, roles.clerk_at(filing.by), [case], tx.now)
 
     # The outbox is part of this transaction, so the event is published only if the case is committed.
     filed_with = filing.joint_item if filing.is_filed_with_joint else None

@@ -19,6 +19,7 @@ from onehall.contracts.identity_verification import Requirement
 from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
+from services.cases.core.clerk_reach import with_lookups
 from services.cases.core.encryption import Ciphers
 from services.cases.core.grounds.domain import Grounds
 from services.cases.rules.workflow.case import Case
@@ -62,6 +63,9 @@ class Transaction:
     asked_by: str | None = None
     automatic_grounds: Grounds | None = None
     """What an automatic approval has found. It is no detail of the action, because API clients send those."""
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "actor", with_lookups(self.session, self.actor, self.now))
 
     @property
     def catalogue(self) -> Catalogue:

@@ -10,6 +10,7 @@ from sqlalchemy import text
 from chassis.domain.department_filter import department_values, in_department
 from onehall.contracts import typed
 from services.cases.casework.progress.codes import ProgressKeys
+from services.cases.core.clerk_reach import IN_REACH, bind_reach
 from services.cases.core.external_references import store as references
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import number_blind_index
@@ -23,12 +24,13 @@ _ENDING: Final = re.compile("(?:尾号|尾號|尾数|尾數|…|\\.\\.\\.)?([0-9
 _ENDING_IN: Final = text(
     f"""
     WITH ending AS MATERIALIZED (
-        SELECT number, department, handler, region, item, applicant FROM cases
+        SELECT number, department, handler, region, item, applicant, filed_hall FROM cases
         WHERE right(number, 4) = right(:digits, 4)
     )
     SELECT number FROM ending
     WHERE number LIKE '%' || :digits AND (CAST(:applicant AS text) IS NULL OR applicant = :applicant)
         AND (CAST(:department AS text) IS NULL OR {in_department()} OR {in_department("handler")})
+        AND {IN_REACH}
     ORDER BY number DESC LIMIT :most
     """  # noqa: S608
 )
@@ -40,7 +42,8 @@ def find_ending(tx: Transaction, query: str, applicant: str | None, department: 
     if ending is None:
         return []
     values = {"digits": ending[1], "applicant": applicant, "department": department, "most": MAX_MATCHES}
-    return list(tx.session.execute(_ENDING_IN, department_values(tx.actor) | values).scalars())
+    reader = department_values(tx.actor) | bind_reach(tx.actor)
+    return list(tx.session.execute(_ENDING_IN, reader | values).scalars())
 
 
 def find_cases(tx: Transaction, keys: ProgressKeys | None, query: str, department: str | None) -> list[str]:

@@ -11,12 +11,14 @@ from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.responses.cases import CaseRow, FoundCases
 from chassis.util.pagination import MAX_LIMIT
 from onehall.contracts import access, identity_documents
+from onehall.contracts.actors import is_company
 from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.casework import joint_case_file
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core.access_log import log_access
 from services.cases.core.authorization_sql import conflict_values, has_conflict
+from services.cases.core.clerk_reach import IN_REACH, bind_reach, remember_lookup
 from services.cases.core.holdings import named_people
 from services.cases.core.holdings.domain import make_person_text
 from services.cases.core.holdings.subject import find_subject
@@ -40,15 +42,19 @@ _OF_PERSON: Final = text(
     f"""
     SELECT {_COLUMNS} FROM cases WHERE number IN (
         SELECT theirs.number FROM unnest(CAST(:applicants AS text[])) AS person (account), LATERAL (
-            SELECT number FROM cases WHERE applicant = account AND {_VISIBLE} ORDER BY number DESC LIMIT :limit
+            SELECT number FROM cases WHERE applicant = account AND {_VISIBLE}
+                AND (account = ANY (CAST(:persons AS text[])) OR {IN_REACH})
+            ORDER BY number DESC LIMIT :limit
         ) AS theirs
         UNION SELECT stating.number FROM (
             SELECT credit_code FROM companies WHERE account = ANY (CAST(:applicants AS text[]))
             UNION SELECT CAST(:code AS text)
         ) AS company, LATERAL (
-            SELECT number FROM cases WHERE stated_code = credit_code AND {_VISIBLE} ORDER BY number DESC LIMIT :limit
+            SELECT number FROM cases WHERE stated_code = credit_code AND {_VISIBLE} AND {IN_REACH}
+            ORDER BY number DESC LIMIT :limit
         ) AS stating
-        UNION SELECT number FROM cases WHERE number = ANY (CAST(:numbers AS text[])) AND {_VISIBLE}
+        UNION SELECT number FROM cases WHERE number = ANY (CAST(:numbers AS text[])) AND {_VISIBLE} AND {IN_REACH}
+        UNION SELECT unnest(CAST(:naming AS text[]))
     )
     ORDER BY number DESC LIMIT :limit
     """  # noqa: S608
@@ -72,8 +78,11 @@ def list_cases_of(
     somebody may mean by this number or code (`number_search`). A company's account or credit code also finds the cases
     that state it. On pages, an ID number also finds other people's applications that name it (`named_in`).
 
-    Clerks see the cases of every department. Officers see cases of their own department and cases that were passed to
-    it; at a region's hall, only those of that region. Raise `NotPermitted` for anybody who is not staff.
+    Officers see cases of their own department and cases that were passed to it; at a region's hall, only those of that
+    region. Clerks see the cases of every department in their reach. Raise `NotPermitted` for anybody who is not staff.
+
+    `identity` finds a person only by a whole phone or ID number, and logs and rate-limits the search. So a person's
+    cases are opened to a clerk of any hall (`clerk_reach`). A company's are not, because its name and code are public.
     """
     if not roles.is_staff(tx.actor):
         raise NotPermitted("list_cases_of")
@@ -87,11 +96,13 @@ def list_cases_of(
     values = department_values(tx.actor) | values
     values["code"] = credit_code(reference) if reference else None
     values["limit"] = MAX_LIMIT + 1
-    values |= conflict_values(tx.actor)
+    values["persons"] = [account for account in applicants if not is_company(account)]
+    values |= conflict_values(tx.actor) | bind_reach(tx.actor)
     naming = _find_naming(tx, reference, values)
-    values["numbers"] = [*numbers, *naming]
+    values["naming"] = naming
     rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values)]
     shown = rows[:MAX_LIMIT]
+    remember_lookup(tx.session, tx.actor, shown, tx.now)
     joint_views = joint_case_file.brief_views(tx, shown)
     items: list[CaseRow] = [
         {**case_view(case, tx.catalogue), "joint_case": joint_views.get(case.joint or "")} for case in shown

@@ -47,7 +47,7 @@ def list_cases(
     asked: Mapping[str, Any] | None = None,
     name: str | None = None,
 ) -> CaseList:
-    """List cases: citizens get their own, officers and API clients their department's, clerks all.
+    """List cases: citizens get their own, officers and API clients their department's, clerks their hall's.
 
     `asked` has the filters by their names in the API's query. `name` is an officer's own, which colleagues read.
     """
@@ -119,6 +119,8 @@ def scope_of(actor: Actor, list_filters: Filters) -> Scope:
     if list_filters.found is not None and "department" not in columns:
         raise NotPermitted("list_cases")
     require_order(list_filters, columns)
+    if not columns:
+        return Scope(columns, actor, is_of_hall=roles.is_clerk_of_hall(actor))
     return Scope(columns, actor, area_of(actor) if "department" in columns else None)
 
 

@@ -4,9 +4,9 @@ Each one reads an index in the order of the list, from the end of the last page.
 cases and ten million. The text of the statements is fixed; user input is only passed as parameters.
 
 With an index for each combination of filters, every filing and every action would become slower. Instead the indexes of
-departments, items and open cases are covering indexes: they contain all columns that staff filter by. The worst filter
+departments, items, regions and open cases are covering indexes, with all columns that staff filter by. The worst filter
 is one that matches few cases. For a department that has a hundred thousand of a million cases, such a filter takes 25
-ms with a covering index, and 500 ms without. In return, the three indexes take 230 MB instead of 100 MB. A new filter
+ms with a covering index, and 500 ms without. In return, they take more than twice the space. A new filter
 for staff must be added to them.
 """
 
@@ -27,7 +27,7 @@ from chassis.domain.department_filter import Competence, department_values, find
 from onehall.contracts.actors import Actor
 from onehall.contracts.collection import UNANNOUNCED
 from onehall.contracts.regions import significant
-from services.cases.core import authorization_sql
+from services.cases.core import authorization_sql, clerk_reach
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
 from services.cases.core.region_filter import in_area
 from services.cases.core.texts import note_index
@@ -111,12 +111,13 @@ class Scope:
     """The cases that the reader may see, as column values that they must have. Their mandate and their
     conflicts of interest limit these further.
 
-    `area` limits them to a region (`region_filter.area_of`).
+    `area` limits them to a region (`region_filter.area_of`), and `is_of_hall` to a clerk's reach (`clerk_reach`).
     """
 
     columns: Mapping[str, str]
     reader: Actor
     area: str | None = None
+    is_of_hall: bool = False
 
     @property
     def department(self) -> str | None:
@@ -149,6 +150,7 @@ def list_cases(
     keys, values = _keys(scope, filters, found, after, limit)
     if not keys:
         return []
+    values |= _bind_hall(session, scope)
     statement = f"SELECT {_COLUMNS} FROM cases WHERE number IN (SELECT number FROM ({keys}) AS keys)"  # noqa: S608
     statement += f" ORDER BY {f'{worklist_order.OF_CASE}, ' if filters.sort == TURN else ''}{_order(filters)}"
     plain = Filters(handler=filters.handler, assigned=filters.assigned, sort=filters.sort, today=filters.today)
@@ -178,8 +180,14 @@ def list_keys(
     are counted in the index, not read.
     """
     keys, values = _keys(scope, filters, found, after, limit, skip)
-    rows = session.execute(text(keys), values) if keys else ()
+    rows = session.execute(text(keys), values | _bind_hall(session, scope)) if keys else ()
     return [_key(filters, *row) for row in rows]
+
+
+def _bind_hall(session: Session, scope: Scope) -> dict[str, Any]:
+    if not scope.is_of_hall:
+        return {}
+    return {"clerk_hall": scope.reader.hall, "hall_regions": clerk_reach.list_regions(session, scope.reader)}
 
 
 def _keys(
@@ -202,10 +210,11 @@ def _keys(
     elif filters.department:
         conditions.append(_equality("department", filters.department))
     parts = [
-        _part(turn, [*conditions, *after_cursor, *whose, *more], order, several | by_code | by_item)
+        _part(turn, [*conditions, *after_cursor, *whose, *more, *reach], order, several | by_code | by_item | by_region)
         for turn, after_cursor in _groups(filters, after)
         for whose, by_code in _scope_conditions(scope, filters, inherited)
         for more, by_item in _search_conditions(found)
+        for reach, by_region in _hall_conditions(scope, filters, is_by_item=bool(by_item))
     ]
     if not parts:
         return "", {}
@@ -272,6 +281,20 @@ def _search_conditions(found: SearchMatches | None) -> list[tuple[list[str], dic
     if found.prefix:
         alternatives.append((["number >= :prefix AND number < :prefix_end"], {}))
     return alternatives
+
+
+def _hall_conditions(scope: Scope, filters: Filters, *, is_by_item: bool) -> list[tuple[list[str], dict[str, str]]]:
+    """Return the SQL conditions for each way in which a case can be in a clerk's reach.
+
+    Each region is looked up separately, so that a small hall's list does not read past the cases of all others. But if
+    the list names items or departments, their index has the region, and would be read again for each one.
+    """
+    if not scope.is_of_hall:
+        return [([], {})]
+    filed_here: tuple[list[str], dict[str, str]] = ([clerk_reach.FILED_AT_HALL], {})
+    if is_by_item or filters.item or filters.department or filters.handler:
+        return [(["region = ANY (CAST(:hall_regions AS text[]))"], {}), filed_here]
+    return [(["region = each_region.code"], {"region": "hall_regions"}), filed_here]
 
 
 def _find_inherited(scope: Scope, filters: Filters) -> dict[str, Competence]:
@@ -404,6 +427,7 @@ _NOTED: Final = text(
     SELECT DISTINCT n.number FROM case_notes n JOIN cases c ON c.number = n.number
     WHERE {note_index.has_words("n")}
     AND (CAST(:department AS text) IS NULL OR {in_department("c.department")} OR {in_department("c.handler")})
+    AND {clerk_reach.IN_REACH}
     ORDER BY n.number DESC LIMIT :most
     """  # noqa: S608
 )
@@ -412,4 +436,5 @@ _NOTED: Final = text(
 def find_noted(tx: Transaction, words: Sequence[str], scope: Scope) -> tuple[str, ...]:
     """Return the newest cases with a note that has all the words."""
     values = department_values(scope.reader) | {"department": scope.department, "most": MAX_NOTES}
+    values |= clerk_reach.bind_reach(scope.reader)
     return tuple(tx.session.execute(_NOTED, values | note_index.bind_words(tx.ciphers, words)).scalars())

@@ -1169,6 +1169,12 @@ CREATE TABLE listed_items (
     list_name text NOT NULL
 );
 
+CREATE TABLE looked_up_cases (
+    clerk text NOT NULL,
+    number text NOT NULL,
+    until timestamp with time zone NOT NULL
+);
+
 CREATE TABLE offer_lists (
     id uuid NOT NULL,
     item text NOT NULL,
@@ -2102,6 +2108,9 @@ ALTER TABLE ONLY last_backup
 ALTER TABLE ONLY listed_items
     ADD CONSTRAINT listed_items_pkey PRIMARY KEY (code, list_name);
 
+ALTER TABLE ONLY looked_up_cases
+    ADD CONSTRAINT looked_up_cases_pkey PRIMARY KEY (clerk, number);
+
 ALTER TABLE ONLY offer_lists
     ADD CONSTRAINT offer_lists_pkey PRIMARY KEY (id);
 
@@ -2360,7 +2369,11 @@ CREATE INDEX cases_of_applicant_due ON cases USING btree (applicant, due_on, num
 
 CREATE INDEX cases_of_applicant_ready ON cases USING btree (applicant) WHERE ((collection = 'ready'::text) AND (delivered_by IS NULL));
 
+CREATE INDEX cases_of_filing_hall ON cases USING btree (filed_hall, number) INCLUDE (region, department, status, decision, item, channel, handler, assignee, due_on, due_stage, clock_from) WHERE (filed_hall IS NOT NULL);
+
 CREATE INDEX cases_of_item_filtered ON cases USING btree (item, number) INCLUDE (department, status, decision, region, channel, handler, assignee, due_on, due_stage, clock_from);
+
+CREATE INDEX cases_of_region ON cases USING btree (region, number) INCLUDE (department, status, decision, item, channel, handler, assignee, due_on, due_stage, clock_from);
 
 CREATE INDEX cases_of_stated_company ON cases USING btree (stated_company) WHERE (stated_company IS NOT NULL);
 

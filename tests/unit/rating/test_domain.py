@@ -81,6 +81,8 @@ def test_invalid_comment_is_rejected(comment):
         (ALICE, True),
         (Actor(subject="bob", client="web"), False),
         (Actor(subject="carol", client="hall", roles=("clerk",)), True),
+        (Actor("carol", "hall", roles=("clerk",), hall="civic-centre", region="511602"), True),
+        (Actor("fay", "hall", roles=("clerk",), hall="chengdu-centre", region="510104"), False),
         (Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs"), True),
         (Actor(subject="eve", client="web", roles=("officer",), department="market-regulation"), False),
         (Actor("dan", "web", roles=("officer",), department="civil-affairs", region="511600"), True),

@@ -150,6 +150,10 @@ def with_codes(tx: Transaction, keys: ProgressKeys, statuses: dict[str, dict[str
 def _progress_or_error(tx: Transaction, case: Case | ServiceError) -> dict[str, Any] | ServiceError:
     if isinstance(case, ServiceError):
         return case
+    return describe_progress(tx, case)
+
+
+def describe_progress(tx: Transaction, case: Case) -> dict[str, Any]:
     item = tx.item(case.item, case.item_version)
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     return progress_view(tx.catalogue, case, item, case_store.load_history(tx, case.number), promised)

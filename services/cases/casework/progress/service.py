@@ -11,8 +11,9 @@ from chassis.domain.responses.cases import CaseView
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from onehall.contracts.errors import ServiceError
-from services.cases.casework.progress import commands, queries, rateable_encounters, tool_calls
+from services.cases.casework.progress import by_number, commands, queries, rateable_encounters, tool_calls
 from services.cases.casework.progress.codes import ProgressKeys
+from services.cases.core import clerk_reach
 from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.core.transaction import Transaction
 
@@ -37,6 +38,8 @@ class ProgressEntrypoints(CasesBase):
         if isinstance(found, ServiceError):
             raise found
         return found
+
+    get_progress_by_number = rpc_in_transaction(by_number.get_progress_by_number)
 
     @rpc
     def count_tool_call(self) -> None:
@@ -71,6 +74,7 @@ class ProgressEntrypoints(CasesBase):
     def forget_full_limits(self) -> None:
         with self.transaction() as tx:
             rate_limits.remove_full(tx.session, tx.now)
+            clerk_reach.prune_lookups(tx.session, tx.now)
 
     def _with_code(self, tx: Transaction, case: AnyCase) -> AnyCase:
         """Add the progress code to the case if the caller may have it."""

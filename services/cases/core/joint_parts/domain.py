@@ -19,7 +19,7 @@ from typing import Final
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Relation, Target, relation
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.roles import is_api_client, is_of_department, is_unrelated
+from services.cases.rules.workflow.roles import can_serve, is_api_client, is_of_department, is_unrelated
 from services.cases.rules.workflow.states import CITIZEN, CLERK, ENDED, OFFICER, OPEN, PROGRAM, WITHDRAWN
 
 WAITING: Final = "waiting"
@@ -143,7 +143,7 @@ def actions_of(parts: Sequence[Part]) -> list[str]:
 
 
 def roles_of(actor: Actor, joint: JointCase, parts: Sequence[Part]) -> tuple[str, ...]:
-    """Return the actor's roles for the joint case: applicant, clerk, or officer or API client of a department with a
+    """Return the actor's roles for the joint case: applicant, or clerk, officer or API client who may open a
     part. A conflict of interest in one part is one in the whole."""
     related = relation(actor, joint.target)
     if related is Relation.APPLICANT:
@@ -154,4 +154,5 @@ def roles_of(actor: Actor, joint: JointCase, parts: Sequence[Part]) -> tuple[str
     in_department = any(is_of_department(actor, case) for case in begun)
     if is_api_client(actor):
         return (PROGRAM,) if in_department and actor.has_scope("cases") else ()
-    return tuple(role for role in actor.roles if role == CLERK or (role == OFFICER and in_department))
+    held = {CLERK: any(can_serve(actor, case) for case in begun), OFFICER: in_department}
+    return tuple(role for role in actor.roles if held.get(role))

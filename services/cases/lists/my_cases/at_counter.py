@@ -10,6 +10,7 @@ from onehall.contracts.responses.offers import OFFER
 from onehall.contracts.responses.tasks import QUESTION, STEP
 from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import clerk_reach
 from services.cases.core import store as case_store
 from services.cases.core.duplicate_claims.queries import find_repeated
 from services.cases.core.transaction import Transaction
@@ -19,7 +20,6 @@ from services.cases.documents.requirements.loaders import load_for_cases
 from services.cases.documents.results.photos import REQUESTED, list_states
 from services.cases.lists.my_cases import store
 from services.cases.lists.my_cases.queries import limits_of, list_offers_and_drafts, whose_of
-from services.cases.lists.my_cases.store import Row
 from services.cases.rules.workflow import permissions, roles, states
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import requests_in
@@ -63,19 +63,23 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
     found = store.read_by_state(tx, whose_of(tx.actor), limits_of(tx, MAX_UNDER_WAY), 0)
     named = {row["number"]: row["named"] for part in ("ready", "awaited", "under_way") for row in found[part]}
     here = tx.acting_as(clerk)
+    ready = list(case_store.load_cases(tx.session, [row["number"] for row in found["ready"]]).values())
+    awaited = [store.case_of(row) for row in found["awaited"]]
+    under_way = [store.case_of(row) for row in found["under_way"]]
+    clerk_reach.remember_lookup(tx.session, here.actor, [*ready, *awaited, *under_way], tx.now)
     unfiled = list_offers_and_drafts(tx, whose_of(tx.actor), found)
     entries = [
-        *_results(here, found["ready"]),
-        *_awaited(here, found["awaited"]),
-        *_under_way(here, found["under_way"]),
+        *_results(here, ready),
+        *_awaited(here, awaited),
+        *_under_way(here, under_way),
         *({**todo, "next": todo["kind"]} for todo in unfiled if not todo.get("is_withdrawn")),
     ]
     entries = [{"named": named.get(each.get("number"))} | each for each in entries]
     return sorted(entries, key=lambda each: _ORDER.index(TAKE if "step" in each else each["next"]))
 
 
-def _results(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
-    for case in case_store.load_cases(tx.session, [row["number"] for row in rows]).values():
+def _results(tx: Transaction, cases: Sequence[Case]) -> Iterable[dict[str, Any]]:
+    for case in cases:
         item = tx.item(case.item, case.item_version)
         can_print = "download" in item.procedure.delivery
         if case.collection in NOTHING_TO_COLLECT:
@@ -86,8 +90,7 @@ def _results(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
             yield _entry(tx, case, PRINT)
 
 
-def _awaited(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
-    cases = [store.case_of(row) for row in rows]
+def _awaited(tx: Transaction, cases: Sequence[Case]) -> Iterable[dict[str, Any]]:
     requests = progress.list_requests(tx.session, [case.number for case in cases])
     for case in cases:
         item = tx.item(case.item, case.item_version)
@@ -119,8 +122,7 @@ def _request_entry(tx: Transaction, case: Case, item: ServiceItem, history: Sequ
     return _entry(tx, case, TAKE if is_documents_only else CORRECT, item, documents)
 
 
-def _under_way(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
-    cases = [store.case_of(row) for row in rows]
+def _under_way(tx: Transaction, cases: Sequence[Case]) -> Iterable[dict[str, Any]]:
     items = {case.number: tx.item(case.item, case.item_version) for case in cases}
     photos = {number: printed_in(item.description) for number, item in items.items()}
     to_check = [case for case in cases if case.status == states.SUBMITTED or photos[case.number]]

@@ -13,6 +13,7 @@ from onehall.contracts.authorization import Relation, may_file, relation
 from onehall.contracts.errors import (
     ASSIGNMENT,
     DEREGISTERED,
+    OTHER_HALL,
     OWN_CASE,
     PERSONS_ONLY,
     NotFound,
@@ -157,7 +158,7 @@ def roles_of(actor: Actor, case: Case) -> tuple[str, ...]:
 
     An applicant has no other role, because nobody decides on their own case. For the same reason, staff have no role
     in the case of somebody whom they represent. If a case was passed to another department, both departments see it. An
-    officer of a region's hall sees the cases that are decided in that region.
+    officer of a region's hall sees the cases that are decided in that region, and a clerk those of `can_serve`.
     Whoever is asked for an opinion sees the case while the question is open.
     """
     if actor.program is not None and case.assignee != actor.program:
@@ -171,8 +172,29 @@ def roles_of(actor: Actor, case: Case) -> tuple[str, ...]:
     in_department = is_of_department(actor, case)
     if is_api_client(actor):
         return (PROGRAM,) if in_department and actor.has_scope("cases") else ()
-    case_roles = tuple(role for role in actor.roles_here if role == CLERK or (role == OFFICER and in_department))
+    held = {CLERK: can_serve(actor, case), OFFICER: in_department}
+    case_roles = tuple(role for role in actor.roles_here if held.get(role))
     return case_roles or ((ADVISER,) if is_adviser(actor, case) else ())
+
+
+def is_clerk_of_hall(actor: Actor) -> bool:
+    return actor.has_role(CLERK) and actor.hall is not None
+
+
+def is_in_reach(clerk: Actor, case: Case) -> bool:
+    """Return whether the clerk may browse the case: their hall serves its region, or has filed it for another one.
+    `services.cases.core.clerk_reach` has the same rule in SQL."""
+    return regions.is_served_at_hall(clerk, case.region) or is_filing_hall(clerk, case)
+
+
+def can_serve(actor: Actor, case: Case) -> bool:
+    """Return whether the actor is a clerk who may open the case: it is in their reach, or they have looked it up."""
+    return actor.has_role(CLERK) and (is_in_reach(actor, case) or case.number in actor.looked_up)
+
+
+def is_beyond_reach(actor: Actor, case: Case) -> bool:
+    """Return whether the actor is a clerk who could open the case after looking it up."""
+    return is_clerk_of_hall(actor) and is_staff(actor) and is_unrelated(actor, case) and not roles_of(actor, case)
 
 
 def role_in(actor: Actor, case: Case) -> str:
@@ -257,15 +279,20 @@ def may_work_on(actor: Actor, case: Case) -> bool:
 def require_visible(actor: Actor, case: Case) -> None:
     """Raise `NotFound` if the actor may not know of the case. A department's own system learns that it does not have
     the case, so that it stops working on it: raise `NotPermitted` for its officials."""
-    if not roles_of(actor, case):
-        raise error_for_stranger(actor, case, "see_case") if actor.program else NotFound("case", case.number)
+    if roles_of(actor, case):
+        return
+    if actor.program or is_beyond_reach(actor, case):
+        raise error_for_stranger(actor, case, "see_case")
+    raise NotFound("case", case.number)
 
 
 def error_for_stranger(actor: Actor, case: Case, action: str) -> Exception:
-    """Return the error for an actor without a role. Officers learn that the case exists. Others get the same error as
-    for a case that does not exist."""
+    """Return the error for an actor without a role. Officers and clerks learn that the case exists. Others get the
+    same error as for a case that does not exist."""
     if actor.program is not None:
         return NotPermitted(action, ASSIGNMENT)
+    if is_beyond_reach(actor, case):
+        return NotPermitted(action, OTHER_HALL)
     if not actor.has_role(OFFICER) or actor.mandate is not None:
         return NotFound("case", case.number)
     return NotPermitted(action) if is_unrelated(actor, case) else NotPermitted(action, OWN_CASE)

@@ -262,6 +262,7 @@ def test_a_clerk_of_a_third_region_does_nothing_and_one_of_the_filing_hall_passe
         for action in ("accept", "claim"):
             with pytest.raises(NotPermitted):
                 counter.act(action, clerk)
+    counter.call("list_cases_of", [counter.citizen.subject], actor=third)
     assert counter.read_case(third)["actions"] == []
     assert counter.read_case(filing)["actions"] == ["pass_on"]
     counter.act("accept", of_hall(LOCAL_CLERK, "civic-centre"))

@@ -172,7 +172,7 @@ def test_case_is_not_found_for_unrelated_actors(actor):
 
 
 def test_a_clerk_acts_at_the_counter_whichever_client_they_use():
-    clerk = replace(CLERK, client="web", channel="web", hall="civic-centre")
+    clerk = replace(CLERK, client="web", channel="web", hall="civic-centre", region="511602")
     by = act(create_case(), clerk, "accept").actor
     assert (by.channel, by.counter) == ("hall", "civic-centre")
     own = act(create_case(applicant=clerk.subject), clerk, "withdraw").actor
@@ -228,7 +228,7 @@ def test_correction_request_and_refusal_require_a_note(status, actor, action):
 
 
 def test_the_history_shows_the_role_acted_in():
-    both = replace(OFFICER, roles=("clerk", "officer"), hall="civic-centre")
+    both = replace(OFFICER, roles=("clerk", "officer"), hall="civic-centre", region="511602")
     accepted = act(create_case_in("submitted"), both, "accept").actor
     assert (accepted.role, accepted.channel, accepted.counter) == ("officer", "web", None)
     assert act(create_case_in("submitted"), replace(both, channel="hall"), "accept").actor.role == "clerk"

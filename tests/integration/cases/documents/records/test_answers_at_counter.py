@@ -92,7 +92,7 @@ def test_without_lookups_a_counter_only_hands_out_what_cannot_be_read_online(off
 
 def test_a_clerk_hands_out_the_answer_of_a_closed_account_once(office):
     # A case number at the counter leads to the staff's page, which is on the web.
-    office.clerk = replace(office.clerk, client="web", channel="web")
+    office.clerk = replace(office.clerk, client="web", channel="web", hall=None)
     answered, pending = answer(office), office.apply("proof")
     with pytest.raises(NotPermitted):
         office.call("get_result", answered, actor=office.clerk)

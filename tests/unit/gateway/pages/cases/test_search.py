@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from onehall.contracts.errors import Fault, InvalidInput, TooManyAttempts
+from onehall.contracts.errors import OTHER_HALL, Fault, InvalidInput, NotPermitted, TooManyAttempts
 from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.staff_admin import POSTED
@@ -115,10 +115,21 @@ def test_search_error_is_shown_at_the_field(error, status):
     assert 'id="id_number-fault"' in page.text
 
 
-@pytest.mark.parametrize(("role", "seen"), [("clerk", "cases of all departments"), ("officer", "your department")])
+@pytest.mark.parametrize(("role", "seen"), [("clerk", "cases at other halls"), ("officer", "your department")])
 def test_staff_read_whose_cases_they_see(role, seen):
     _, gateway = signed_in(answers(), roles=[role], department="civil-affairs")
     assert seen in gateway.get("/work/person", headers={"Accept-Language": "en"}).text
+
+
+def test_the_number_of_another_halls_case_shows_the_progress_and_how_to_open_it():
+    progress = CASE | {"tasks": [], "history": [], "department_name": None}
+    refused = NotPermitted("get_case_file", OTHER_HALL)
+    responses = {"cases.get_case_file": refused, "cases.get_progress_by_number": progress}
+    _, gateway = signed_in(responses, roles=["clerk"])
+    page = gateway.get(f"/cases/{CASE['number']}?lang=en")
+    assert page.status_code == 200
+    assert 'id="stands"' in page.text
+    assert 'name="id_number"' in page.text
 
 
 def test_citizens_have_no_such_page():
