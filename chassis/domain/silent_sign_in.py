@@ -2,7 +2,7 @@
 unlocked phone.
 
 Its tokens have the level of assurance 2 at most, and no roles. Whatever lets somebody else act for the person, or
-redirects their money or letters, needs the usual sign-in.
+shows or redirects their money or letters, needs the usual sign-in. The code that loads such data asks, and no route.
 """
 
 from __future__ import annotations

@@ -9,6 +9,7 @@ from sqlalchemy import JSON, literal_column, select
 
 from chassis.domain.case_record import Grounds
 from chassis.domain.responses.own_downloads import OwnDownloads
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
@@ -119,6 +120,7 @@ def list_own_proofs(tx: Transaction, cursor: str | None) -> dict[str, Any] | Non
 
 
 def _require_themselves(actor: Actor) -> None:
+    require_usual_sign_in(actor)
     if not actor.subject or roles.is_api_client(actor) or actor.act is not None:
         raise NotPermitted("list_own_cases")
 

@@ -116,6 +116,8 @@ class CaseDetail(CaseView):
     """A case with its form: the response of `get_case`."""
 
     form: dict[str, Any]
+    withheld: NotRequired[list[str]]
+    """after a sign-in with WeChat: the answers that are left out of `form`. A correction keeps them"""
     for_whom: NotRequired[ForWhomView]
     """in the response to `GET /cases/{number}`, if the applicant has said it"""
     repeats: NotRequired[list[dict[str, Any]]]

@@ -94,7 +94,8 @@ async def accept_invitation(page: ThisPage, membership: str) -> Response:
 async def act_for_company(page: ThisPage, membership: str) -> Response:
     """Begin to act for a company, and go to the page `next`, or else to the home page with what waits for it."""
     visitor, base = page.signed_in, page.channel.base
-    if (await page.call(identity.get_company, membership))["own"]["needs_review"]:
+    memberships = (await page.call(identity.list_companies))["memberships"]
+    if any(each["id"] == membership and each["needs_review"] for each in memberships):
         return RedirectResponse(f"{base}{PATH}/{membership}", 303)
     try:
         await page.state.web_sessions.acting(visitor.secret, membership)

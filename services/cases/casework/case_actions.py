@@ -17,7 +17,7 @@ from services.cases.casework.consultations import commands as consultations
 from services.cases.casework.reminders import commands as reminders
 from services.cases.casework.step_records.commands import require_record
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core import handler_id_masking, store
+from services.cases.core import handler_id_masking, protected_answers, store
 from services.cases.core.form_versions.commands import save_corrected
 from services.cases.core.handling import (
     applicant_step_reminders,
@@ -140,6 +140,8 @@ def act_on_case(
 
 
 def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:
+    if isinstance(form, dict) and tx.actor.is_silent:
+        form = protected_answers.restore(tx, item, form, store.load_form(tx, case.number))
     if isinstance(form, dict) and (masked := handler_id_masking.masked_fields(tx, item)):
         return handler_id_masking.unmask(masked, form, store.load_form(tx, case.number))
     return form

@@ -12,7 +12,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.collection import OUTCOMES
 from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.core import access_log, handler_id_masking
+from services.cases.core import access_log, handler_id_masking, protected_answers
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part, Progress
@@ -70,7 +70,10 @@ def get_part(tx: Transaction, number: str, item: str) -> dict[str, Any]:
     offered = tx.item(part.item, part.item_version)
     form, _ = store.load_held(tx, number, item)
     masked = handler_id_masking.masked_fields(tx, offered)
-    return {"item": offered.description, "form": handler_id_masking.mask(masked, form)}
+    return {
+        "item": offered.description,
+        "form": handler_id_masking.mask(masked, protected_answers.withhold(tx, offered, form)),
+    }
 
 
 def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:

@@ -9,13 +9,13 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
-from typing import Any, Final, TypedDict
+from typing import Any, Final, NotRequired, TypedDict
 
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core import handler_id_masking
+from services.cases.core import handler_id_masking, protected_answers
 from services.cases.core.authorization_sql import Scope, in_scope
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.forms import loader as form_loader
@@ -63,7 +63,8 @@ def _find_name(tx: Transaction, subject: Subject, applicant: str, company: str |
 
 def _mask_answers(tx: Transaction, subject: Subject) -> Subject:
     masked = handler_id_masking.masked_fields(tx, subject.item)
-    return replace(subject, answers=handler_id_masking.mask(masked, dict(subject.answers)))
+    readable = protected_answers.withhold(tx, subject.item, subject.answers)
+    return replace(subject, answers=handler_id_masking.mask(masked, readable))
 
 
 _LIST: Final = text(
@@ -110,16 +111,20 @@ def list_called(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str
 class NamedForm(TypedDict):
     form: dict[str, Any]
     named: str | None
+    withheld: NotRequired[list[str]]
 
 
 def named_view(tx: Transaction, found: LoadedCase) -> NamedForm:
     """Return the form of a case, and whom it is about."""
     subject = find_subject(tx, found)
     company = found.company.name if found.company else None
-    return {
+    view: NamedForm = {
         "form": dict(_mask_answers(tx, subject).answers),
         "named": _find_name(tx, subject, found.case.applicant, company),
     }
+    if withheld := protected_answers.list_withheld(tx, subject.item, subject.answers):
+        view["withheld"] = withheld
+    return view
 
 
 def list_masked_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:

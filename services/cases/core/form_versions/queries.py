@@ -11,6 +11,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import handler_id_masking
 from services.cases.core.form_versions import store
 from services.cases.core.joint_parts.domain import CORRECTED
+from services.cases.core.protected_answers import withhold
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import answer_changes, states
 from services.cases.rules.workflow.case import Case
@@ -76,6 +77,8 @@ def _describe_entry(tx: Transaction, item: ServiceItem, entry: Any, forms: store
 
 
 def _mask_person(tx: Transaction, for_whom: dict[str, Any]) -> dict[str, Any]:
+    if tx.actor.is_silent:
+        for_whom = {name: part for name, part in for_whom.items() if name != "account"}
     person = for_whom.get("person", {})
     if "id_number" not in person:
         return for_whom
@@ -90,6 +93,6 @@ def _describe(tx: Transaction, item: ServiceItem, event: str, at: str, forms: st
         "event": event,
         "changed": None,
         "unrequested": None,
-        "before": handler_id_masking.mask(masked, forms.before) if forms else None,
-        "after": handler_id_masking.mask(masked, forms.after) if forms else None,
+        "before": handler_id_masking.mask(masked, withhold(tx, item, forms.before)) if forms else None,
+        "after": handler_id_masking.mask(masked, withhold(tx, item, forms.after)) if forms else None,
     }

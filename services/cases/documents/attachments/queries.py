@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts import access as access_terms
 from onehall.contracts.errors import ActionNotAllowed, NotFound
 from services.cases.core import access_log
@@ -32,9 +33,19 @@ def get_attachment(tx: Transaction, attachment_id: str, purpose: str | None = No
     """
     attachment = access.require(tx, attachment_id)
     _require_reader(tx, attachment, purpose)
+    if tx.actor.is_silent and not _is_printed_photo(tx, attachment):
+        # nobody knows what a scan shows: an ID card has an address, and a bank card an account
+        require_usual_sign_in(tx.actor)
     if attachment.status != domain.CLEAN:
         raise ActionNotAllowed("read", attachment.status)
     return to_check_view(attachment, None)
+
+
+def _is_printed_photo(tx: Transaction, attachment: Attachment) -> bool:
+    case = case_store.load_case(tx.session, attachment.number) if attachment.number else None
+    if case is None:
+        return False
+    return attachment.document == domain.printed_in(tx.item(case.item, case.item_version).description)
 
 
 def _require_reader(tx: Transaction, attachment: Attachment, purpose: str | None) -> None:

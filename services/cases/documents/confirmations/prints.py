@@ -13,7 +13,7 @@ from onehall.contracts.questions.form import Document
 from services.cases.catalogue.applicant_facts import NAME, OF_COMPANY, find_answer
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.paper_forms.layout_store import load_layout
-from services.cases.core import access_log, handler_id_masking
+from services.cases.core import access_log, handler_id_masking, protected_answers
 from services.cases.core import store as cases
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ForWhom
@@ -41,6 +41,7 @@ def get_case_print(tx: Transaction, number: str, document: str, purpose: str | N
     if confirmation and document in documents_demanded(cases.load_history(tx, number)):
         # staff want a signature in its place
         confirmation = None
+    protected_answers.require_readable(tx, tx.item(case.item, case.item_version), found.form)
     printed = describe_case_print(tx, case, document, found.form, confirmation)
     access_log.log_access(tx, case, access.DOCUMENT, purpose)
     return printed

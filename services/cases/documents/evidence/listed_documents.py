@@ -85,8 +85,8 @@ def reveal(content: Content) -> Content:
 def open_content(tx: Transaction, evidence: Evidence, content: Content, case: Case | None = None) -> Content:
     """Return what the actor may read of any evidence. `case` is None in a draft."""
     if content.picked and reading.open_list(tx, evidence, content, case):
-        return reveal(content)
-    return content
+        content = reveal(content)
+    return reading.withhold_from_silent(tx, content, case)
 
 
 def describe_picked(tx: Transaction, evidence: Evidence, opened: Content, case: Case | None = None) -> dict[str, Any]:

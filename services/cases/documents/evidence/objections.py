@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from chassis.db import feature_gates
 from chassis.domain.responses.objections import MAX_NOTE, ROWS, Disputable, DisputedField, OwnObjection
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
@@ -81,6 +82,7 @@ def list_own(tx: Transaction) -> list[OwnObjection]:
     applicant = tx.actor.subject
     if not applicant or roles.is_api_client(tx.actor) or tx.actor.is_for_another:
         raise NotPermitted("list_own_objections")
+    require_usual_sign_in(tx.actor)
     own = []
     for evidence, content in store.list_disputed(tx.session, tx.ciphers.evidence, applicant, _MAX_EXPORTED):
         objection = content.objection

@@ -6,6 +6,9 @@ all that somebody owns. So only the person and the department that decides read 
 
 from __future__ import annotations
 
+from dataclasses import replace
+
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts import regions
 from onehall.contracts.actors import ARCHIVE_SCOPE, Actor, is_company
 from onehall.contracts.errors import TooManyAttempts
@@ -39,6 +42,16 @@ def can_read_as_department(actor: Actor, case: Case) -> bool:
         return False
     has_case = actor.is_case_system and case.system == actor.subject and states.PROGRAM in roles.roles_of(actor, case)
     return has_case or actor.has_scope(ARCHIVE_SCOPE)
+
+
+def withhold_from_silent(tx: Transaction, content: Content, case: Case | None = None) -> Content:
+    """A register's document may state an address or an account, so a silent session reads none. In a draft, which has
+    no `case`, the person has to check it. So this raises `SignInTooOld` there."""
+    if not (tx.actor.is_silent and content.fields):
+        return content
+    if case is None:
+        require_usual_sign_in(tx.actor)
+    return replace(content, fields={})
 
 
 def open_list(tx: Transaction, evidence: Evidence, content: Content, case: Case | None = None) -> bool:

@@ -143,6 +143,8 @@ def correct(tx: Transaction, item: ServiceItem, case: Case, sent: object) -> lis
 
 
 def mask(tx: Transaction, for_whom: ForWhom) -> ForWhom:
+    if tx.actor.is_silent:
+        for_whom = replace(for_whom, account=None)
     person = for_whom.person
     if person is None or person.id_number is None:
         return for_whom
@@ -150,7 +152,9 @@ def mask(tx: Transaction, for_whom: ForWhom) -> ForWhom:
 
 
 def _unmask(tx: Transaction, sent: object, stored: ForWhom) -> object:
-    """Put the stored ID number in the place of a masked one that came back unchanged."""
+    """Put back what `mask` has hidden, unless it comes back changed."""
+    if tx.actor.is_silent and stored.account and isinstance(sent, dict):
+        sent = {"account": describe(stored)["account"], **sent}
     number = stored.person.id_number if stored.person else None
     if not (number and isinstance(sent, dict) and isinstance(sent.get("person"), dict)):
         return sent

@@ -5,8 +5,7 @@ from __future__ import annotations
 from chassis.domain import for_whom as fields
 from onehall.contracts.actors import Actor
 from services.cases.catalogue import applicant_facts as facts
-from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.catalogue.record_rules import list_rules
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.questions import list_account_questions
 from services.cases.documents.results.holder import list_marked
 
@@ -24,16 +23,3 @@ def list_outdated(actor: Actor, item: ServiceItem, previous: str | None, chosen:
         outdated += list_account_questions(item)
         outdated += list_marked(item, [facts.BANK])
     return outdated
-
-
-def list_filled_by_records(catalogue: Catalogue, item: ServiceItem) -> list[str]:
-    """Return the questions that a record of the applicant can answer, under a bundle's own names."""
-    names = _list_fills(item)
-    for part in item.parts:
-        if part.item in catalogue:
-            names += [part.fields[name] for name in _list_fills(catalogue.get(part.item)) if name in part.fields]
-    return names
-
-
-def _list_fills(item: ServiceItem) -> list[str]:
-    return [name for rule in list_rules(item.description).values() for name in rule.fills]

@@ -15,7 +15,7 @@ from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import held_licence
 from services.cases.catalogue.applicant_facts import CERTIFICATE
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core import access_log, origins
+from services.cases.core import access_log, origins, protected_answers
 from services.cases.core import store as cases
 from services.cases.core.origins import Origin, State, is_same_answer
 from services.cases.core.transaction import Transaction
@@ -37,7 +37,9 @@ def get_followed_answers(tx: Transaction, number: str, form: dict[str, Any], sho
     roles.require_mandate_for(tx.actor, case.item)
     item = tx.item(case.item, case.item_version)
     validation.require_storable(form, "/form", item.validator.max_bytes)
-    return _list_followed(tx, item, case, form | {held_licence.QUESTION: shown}, form)
+    followed = _list_followed(tx, item, case, form | {held_licence.QUESTION: shown}, form)
+    protected_answers.require_readable(tx, item, followed)
+    return followed
 
 
 def follow_choice(

@@ -18,6 +18,7 @@ from services.cases.core import access_log
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.holdings.subject import Subject
+from services.cases.core.protected_answers import OPEN_FACTS, list_withheld
 from services.cases.core.transaction import Transaction
 from services.cases.documents.prefilling import store
 from services.cases.documents.prefilling.form_fill import Answers, fill
@@ -70,6 +71,8 @@ def known_answers(
     if applicant_facts.names_somebody_else(named, identify_person(tx.actor, account)):
         allowed = applicant_facts.OF_FILER.intersection(allowed or applicant_facts.OF_FILER)
         found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead, today=day_of(tx.now))
+    for name in list_withheld(tx, offered, {name: value for name, (value, _) in found.items()}):
+        del found[name]
     if found:
         access_log.log_personal_data_access(tx, applicant.subject, access.PROFILE)
     return found
@@ -122,8 +125,9 @@ def _identify(known: Known) -> Known:
 
 
 def list_allowed_facts(actor: Actor) -> frozenset[str] | None:
-    """Return the facts that the actor's client may receive, or None for all."""
-    return None if actor.client in OWN_CLIENTS else applicant_facts.FOR_EVERY_CLIENT
+    """Return the facts that the actor's client and session may receive, or None for all."""
+    allowed = None if actor.client in OWN_CLIENTS else applicant_facts.FOR_EVERY_CLIENT
+    return OPEN_FACTS.intersection(allowed or OPEN_FACTS) if actor.is_silent else allowed
 
 
 def _list_stated(tx: Transaction, applicant: str, own: Collection[Known]) -> list[Known]:

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ANSWER_WITHHELD, NotFound, NotPermitted
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import granted_in
 from services.cases.city.cross_region.issuing_authority import Issuer, issuer_of
+from services.cases.core import protected_answers
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import store
@@ -37,8 +40,32 @@ def require_result(tx: Transaction, number: str, *, for_update: bool = False) ->
     result, content = found
     if find_answer_refusal(tx, case, content):
         raise NotPermitted("read_answer", ANSWER_WITHHELD)
+    _require_readable(tx, result, content)
     note_reading(tx, case, result, content)
     return case, result, content
+
+
+def withhold(tx: Transaction, result: Result, content: Content) -> Content:
+    """Return what this session may read of a result (`protected_answers`)."""
+    if not tx.actor.is_silent:
+        return content
+    item = tx.item(result.item, result.item_version)
+    protected = protected_answers.list_questions(tx, item)
+    for name, schema in (granted_in(item.description) | dict(content.schemas)).items():
+        if protected_answers.is_protected(schema):
+            protected.add(name)
+    return replace(
+        content,
+        fields={name: value for name, value in content.fields.items() if name not in protected},
+        particulars=replace(content.particulars, account=None) if content.particulars else None,
+        # the rows of an annex may come from the forms of earlier licences, whose questions are not known here
+        annex=() if content.annex else content.annex,
+    )
+
+
+def _require_readable(tx: Transaction, result: Result, content: Content) -> None:
+    if withhold(tx, result, content) != content:
+        require_usual_sign_in(tx.actor)
 
 
 def issuer_in(tx: Transaction, result: Result, item: ServiceItem) -> Issuer:
@@ -63,4 +90,5 @@ def require_own(tx: Transaction, number: str) -> tuple[Result, Content]:
     found = store.load_own(tx.session, tx.ciphers.results, tx.actor.subject, case, int(serial)) if is_number else None
     if found is None:
         raise NotFound("certificate", str(number)[:64])
+    _require_readable(tx, *found)
     return found

@@ -28,7 +28,7 @@ from services.cases.documents.results import (
     store,
     value_grounds,
 )
-from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result
+from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result, withhold
 from services.cases.documents.results.answer_access import find_answer_refusal, is_clerks_lookup
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.licences import family, renewal_views
@@ -107,7 +107,7 @@ def summary(tx: Transaction, case: Case) -> dict[str, Any] | None:
         return None
     result, content = found
     item = tx.item(result.item, result.item_version)
-    granted = granted_fields(content, item)
+    granted = granted_fields(withhold(tx, result, content), item)
     shown: dict[str, Any] = {
         "form": result.form,
         "decision": result.decision,
@@ -204,7 +204,7 @@ def list_certificates(
 
 def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[str, Any]:
     item = tx.item(result.item, result.item_version)
-    view = result_view(result, content, item, day, issuer_in(tx, result, item))
+    view = result_view(result, withhold(tx, result, content), item, day, issuer_in(tx, result, item))
     period = find_renewal_period(tx, result.term)
     if period is None or result.status != domain.VALID or not family.can_be_renewed(tx.catalogue, result):
         return view | {"renewable_from": None, "may_renew": False}

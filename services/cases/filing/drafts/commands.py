@@ -35,6 +35,7 @@ from services.cases.filing.drafts import (
     licence_prefill,
     member_answers,
     prefills,
+    silent_sessions,
     store,
 )
 from services.cases.filing.drafts.carry_over import carry_over
@@ -99,7 +100,8 @@ def save_draft(
     saved = for_whom.follow_choice(tx, offered, draft, saved)
     saved = licence_prefill.follow_choice(tx, offered, draft, saved)
     saved = prefills.drop_unfitting(tx, offered, draft, saved, values.keys() - filled.keys())
-    merge = replace(merge, draft=bank_accounts.record_authors(tx.actor, offered, draft, saved, filled))
+    saved = bank_accounts.record_authors(tx.actor, offered, draft, saved, filled)
+    merge = replace(merge, draft=silent_sessions.record_authors(tx, draft, saved))
     require_within_limits(merge.draft, draft, validator)
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     _persist(tx, merge.draft, before)
@@ -219,7 +221,7 @@ def renew_draft(tx: Transaction, draft_id: str) -> DraftView:
         before = tx.item(draft.item, draft.item_version).form
         renewed = carry_over(draft, offered.version, offered.form, before, channel=tx.actor.channel, at=tx.now)
         outdate_prints(tx, draft, offered, renewed.form)
-        draft = renewed
+        draft = silent_sessions.require_open(tx, renewed)
         store.update(tx.session, tx.ciphers.drafts, draft)
     return draft_view(draft, tx)
 
@@ -235,7 +237,7 @@ def lock_draft(tx: Transaction, draft_id: str) -> Draft | None:
     if draft is None:
         return None
     _require_mine(tx.actor, draft)
-    return prefills.drop_rejected(tx, member_answers.switch_to_actor(tx, draft))
+    return silent_sessions.require_open(tx, prefills.drop_rejected(tx, member_answers.switch_to_actor(tx, draft)))
 
 
 def require_draft(tx: Transaction, draft_id: str) -> Draft:

@@ -22,7 +22,15 @@ from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import consent as evidence_consent
-from services.cases.documents.evidence import domain, fetchable_documents, form_comparison, joint_sharing, store, views
+from services.cases.documents.evidence import (
+    domain,
+    fetchable_documents,
+    form_comparison,
+    joint_sharing,
+    reading,
+    store,
+    views,
+)
 from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.form_comparison import save_check
 from services.cases.documents.evidence.invalidation_on_form_change import fits, is_outdated
@@ -374,6 +382,7 @@ def _view(
         seen = views.offered_view(source, tx.catalogue, [domain.CONSENT])
     else:
         may = _allowed_actions(evidence, content, is_changed=is_changed)
+        content = reading.withhold_from_silent(tx, content)
         seen = views.evidence_view(evidence, content, tx.catalogue, may, is_shown=True)
     compared: tuple[FieldComparison, ...] = ()
     if evidence is not None:

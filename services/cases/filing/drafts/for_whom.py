@@ -11,6 +11,7 @@ from chassis.domain.responses.for_whom import DraftForWhom, ForWhomQuestion
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.record_fills import list_filled_by_records
 from services.cases.core import store as cases
 from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom, Relation
 from services.cases.core.holdings.subject import Subject, find_subject
@@ -154,7 +155,7 @@ def _clear(tx: Transaction, before: Draft, draft: Draft, outdated: list[str]) ->
 
 def _clear_records(tx: Transaction, item: ServiceItem, draft: Draft) -> Draft:
     """The first page offers the applicant's record before they have said for whom they apply."""
-    fillable = person_change.list_filled_by_records(tx.catalogue, item)
+    fillable = list_filled_by_records(tx.catalogue, item)
     filled = [name for name in fillable if draft.sources.get(name) == facts.REGISTER]
     return _change(tx, draft, dict.fromkeys(filled), {}) if filled else draft
 

@@ -26,7 +26,15 @@ from services.cases.documents.requirements.views import waivers_view
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.documents.results.licences import renewal_views
 from services.cases.filing.automatic.promise import is_instant_for_actor
-from services.cases.filing.drafts import bank_accounts, evidence, for_whom, member_answers, prefills, store
+from services.cases.filing.drafts import (
+    bank_accounts,
+    evidence,
+    for_whom,
+    member_answers,
+    prefills,
+    silent_sessions,
+    store,
+)
 from services.cases.filing.drafts.already_filed import not_found
 from services.cases.filing.drafts.documents import DraftDocuments, load_documents
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
@@ -146,4 +154,4 @@ def load_draft(tx: Transaction, draft_id: str) -> Draft:
         raise not_found(tx, known)
     if not may_file(tx.actor, draft.item):
         raise NotFound("draft", draft_id)
-    return prefills.drop_rejected(tx, member_answers.switch_to_actor(tx, draft))
+    return silent_sessions.require_open(tx, prefills.drop_rejected(tx, member_answers.switch_to_actor(tx, draft)))

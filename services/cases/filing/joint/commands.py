@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, joint_case_file
-from services.cases.core import handler_id_masking
+from services.cases.core import handler_id_masking, protected_answers
 from services.cases.core.form_versions import store as form_versions
-from services.cases.core.holdings.questions import list_account_questions
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part, Progress
 from services.cases.core.transaction import Transaction
@@ -88,12 +86,11 @@ def _correct(tx: Transaction, number: str, progress: Progress, form: object, act
     item = tx.item(part.item, part.item_version)
     before, _ = store.load_held(tx, number, part.item)
     if isinstance(form, dict):
+        form = protected_answers.restore(tx, item, form, before)
         form = handler_id_masking.unmask(handler_id_masking.masked_fields(tx, item), form, before)
     form = validation.as_filed(form, item.validator)
     validation.require_valid(form, item.validator, before, online_forms.list_questions(item.form))
     assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
-    if any(form.get(name) != before.get(name) for name in list_account_questions(item)):
-        require_usual_sign_in(tx.actor)
     store.save_form(tx, number, part.item, form)
     prefilling.update_mismatches(tx, number, item, form, joint=number)
     entry = store.add_entry(tx.session, number, part.item, domain.CORRECTED, applicant_of(tx.actor), tx.now)

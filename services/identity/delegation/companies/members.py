@@ -11,7 +11,6 @@ from dataclasses import replace
 from datetime import datetime
 
 from chassis.domain.confirmed_warnings import require_confirmed
-from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.messaging import outbox
 from onehall.contracts import typed
 from onehall.contracts.action_warnings import ONLY_REPRESENTATIVE
@@ -57,7 +56,6 @@ def require_manager(tx: Transaction, membership: object) -> CompanyMember:
 
 
 def lock_as_manager(tx: Transaction, membership: object) -> CompanyMember:
-    require_usual_sign_in(tx.actor)
     store.lock(tx.session, require_manager(tx, membership).company)
     require_not_refused(tx, tx.actor.subject)
     # the caller may have been removed while we waited for the lock
@@ -140,7 +138,6 @@ def _require_room_in_role(members: Sequence[CompanyMember], role: str) -> None:
 def accept(tx: Transaction, membership: str) -> None:
     """Accept an invitation to the caller. This is idempotent."""
     person = require_known_client(tx.actor)
-    require_usual_sign_in(tx.actor)
     store.lock(tx.session, person)
     invitation = _lock_company_of(tx, membership, of=person)
     if not invitation.is_invitation:
@@ -162,7 +159,6 @@ def accept(tx: Transaction, membership: str) -> None:
 def end(tx: Transaction, membership: str, confirmed: Sequence[str] = ()) -> None:
     """Remove a member or withdraw an invitation. With their own id, the caller leaves or declines."""
     person = require_known_client(tx.actor)
-    require_usual_sign_in(tx.actor)
     member = _lock_company_of(tx, membership)
     if store.load(tx.session, membership, tx.now, of=person) is None:
         own = find_member(store.list_members(tx.session, member.company, tx.now), person)

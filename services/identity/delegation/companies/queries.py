@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from onehall.contracts.responses.companies import HANDLER, CompanyView, Member, Membership, Memberships
@@ -18,7 +19,9 @@ def list_companies(tx: Transaction, *, has_register: bool) -> Memberships:
     """Return the memberships and invitations of the caller, or of the person who stands at the clerk's counter."""
     actor = tx.actor
     is_served = actor.act is not None and actor.role == CLERK and not actor.is_absent
-    rows = store.list_of_person(tx.session, actor.subject if is_served else require_known_client(actor), tx.now)
+    # a silent session may choose for which company it acts
+    person = actor.subject if is_served else require_known_client(replace(actor, is_silent=False))
+    rows = store.list_of_person(tx.session, person, tx.now)
     return Memberships(
         memberships=[_membership(store.member_of(row), row._mapping) for row in rows],
         is_enabled=True,

@@ -7,7 +7,6 @@ import uuid
 from dataclasses import replace
 from typing import Final
 
-from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts import access
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.security import MANDATE_GIVEN
@@ -41,7 +40,6 @@ def ask(tx: Transaction, phone: object, item: object, locale: str) -> str:
     """
     session, now = tx.session, tx.now
     agent = require_known_client(tx.actor)
-    require_usual_sign_in(tx.actor)
     number = identifiers.normalize(_PHONE, phone) if isinstance(phone, str) else None
     if number is None:
         raise InvalidInput([Fault(pointer="/phone", rule="format", value=_PHONE)])
@@ -77,7 +75,6 @@ def agree(tx: Transaction, request_id: object) -> str | None:
     request is unknown or somebody else was asked.
     """
     principal = require_known_client(tx.actor)
-    require_usual_sign_in(tx.actor)
     mandates.lock_account(tx.session, principal)
     require_not_refused(tx, principal)
     request = _require_asked(tx, request_id, principal)

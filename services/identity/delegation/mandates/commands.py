@@ -8,7 +8,6 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.security import MANDATE_GIVEN
 from services.identity.authentication.auth_factors.sign_in_methods import require_not_refused
@@ -36,7 +35,6 @@ def grant(tx: Transaction, agent: object, item: object, number: object, until: o
     """
     session, now = tx.session, tx.now
     principal = domain.require_known_client(tx.actor)
-    require_usual_sign_in(tx.actor)
     named = agent.strip() if isinstance(agent, str) else ""
     if not named or len(named) > domain.MAX_NAME_LENGTH or not is_text(named):
         raise InvalidInput([Fault(pointer="/agent", rule="required", value=True)])
@@ -70,7 +68,6 @@ def accept(tx: Transaction, mandate_id: object) -> None:
     """Accept the permission to act for another person, as the person to whom it was offered. Raise `NotFound` for
     everybody else, and `NotPermitted` for clients that have registered themselves."""
     domain.require_known_client(tx.actor)
-    require_usual_sign_in(tx.actor)
     mandate = _require(tx, mandate_id)
     if mandate.agent != tx.actor.subject:
         raise NotFound("mandate")

@@ -11,7 +11,7 @@ from chassis.domain.responses.guardianships import Proof
 from chassis.domain.working_days import birthday
 from onehall.contracts import typed
 from onehall.contracts.actors import MANDATE, Actor
-from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, SignInTooOld
 from onehall.contracts.filters import is_part
 
 TOKEN_TYPE: Final = "urn:onehall:params:oauth:token-type:mandate"  # noqa: S105 (the name of a kind)
@@ -106,10 +106,12 @@ class Mandate:
 
 
 def require_own(actor: Actor) -> str:
-    """Return the caller's account. Raise `NotPermitted` for machine clients, and for people who act for somebody else,
-    because they cannot give permissions to act."""
+    """Return the account whose permissions to act the caller may read and change. Raise `NotPermitted` for machine
+    clients and for people who act for somebody else, and `SignInTooOld` after a silent sign-in."""
     if not actor.subject or actor.subject == actor.client or actor.act is not None:
         raise NotPermitted("mandates")
+    if actor.is_silent:
+        raise SignInTooOld
     return actor.subject
 
 

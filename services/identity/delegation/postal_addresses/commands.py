@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any
 
-from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts import access
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
@@ -50,7 +49,6 @@ def remove_address(tx: Transaction) -> None:
 
 def _require_writer(tx: Transaction) -> str:
     subject = require_owner_or_clerk(tx.actor)
-    require_usual_sign_in(tx.actor)
     # the member at the counter may be a handler, and only managers decide where a company's letters go
     if tx.actor.is_company and not store.is_manager(tx.session, subject, tx.actor.member):
         raise NotPermitted("manage_company")

@@ -9,7 +9,7 @@ from typing import Any, Final
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.countries import MAINLAND, PLACES
-from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, SignInTooOld
 
 PURPOSE: Final = "postal-addresses"
 
@@ -79,10 +79,12 @@ def require_owner_or_clerk(actor: Actor) -> str:
     clerk serves at a counter.
 
     Raise `NotPermitted` for machine clients, for people who act for somebody else outside of a counter, and if the
-    citizen has only sent a written authority.
+    citizen has only sent a written authority. Raise `SignInTooOld` after a silent sign-in.
     """
     is_clerk = actor.act is not None and actor.channel == "hall"
     is_stranger = (actor.act is not None and not is_clerk) or actor.is_absent
     if not actor.subject or actor.subject == actor.client or is_stranger:
         raise NotPermitted("use_postal_address")
+    if actor.is_silent:
+        raise SignInTooOld
     return actor.subject

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.domain.working_days import day_of, end_of
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable, StepUpRequired
 from onehall.contracts.identity_documents import ID_NUMBER
@@ -47,7 +46,6 @@ def claim(call: Call, access: RegistryAccess, credit_code: object, round_trip: R
     """Make the caller a company's representative if the register names them. The first call returns the `question` for
     the register. The second brings its response, and returns the `membership`."""
     person, code = require_known_client(call.actor), require_credit_code(credit_code)
-    require_usual_sign_in(call.actor)
     about = {"credit_code": code, "claimant": person}
     attempts = [call.keys.limits.bucket(COMPANY_CLAIM, person)]
     if not round_trip:

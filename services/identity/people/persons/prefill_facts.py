@@ -76,6 +76,8 @@ def list_known_facts(tx: Transaction, actors: Sequence[Actor]) -> list[dict[str,
             facts = _describe_company(tx, subject, facts, known.get(agent), agent)
         if facts is not None and agent in known:
             facts = facts | {"agent": Person(name=known[agent]["name"], verification=known[agent]["verification"])}
+        if facts is not None and actor.is_silent:
+            facts = facts | {"postal_address": None}
         results.append(facts)
     return results
 

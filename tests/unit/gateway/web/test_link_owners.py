@@ -29,7 +29,7 @@ def answers(owner, **claims):
         "rating.get_message_owner": owner,
         "identity.get_web_session": web_session() | {"companies": COMPANIES},
         "identity.list_mandates": {"received": []},
-        "identity.get_company": {"own": {"needs_review": False}},
+        "identity.list_companies": {"memberships": []},
         "identity.get_acting": {"access_token": token, "name": "第7公司", "item": None, "number": None},
     }
 

@@ -14,7 +14,14 @@ from gateway.i18n import CATALOGUES
 from gateway.pages.filing import document_offers
 from gateway.pages.home.service_guide import ServiceGuide
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, StepUpRequired
+from onehall.contracts.errors import (
+    ActionNotAllowed,
+    InvalidInput,
+    NotFound,
+    NotPermitted,
+    SignInTooOld,
+    StepUpRequired,
+)
 from onehall.contracts.records.protocol import Period
 from services.cases.catalogue.form_library import load_library
 from services.cases.catalogue.source import publishing
@@ -214,6 +221,14 @@ def test_erasing_a_prefilled_answer_erases_it_in_the_record_too(person):
     package = person.call("export_case", number, actor=SUPERVISOR)
     assert (EMPLOYER in str(package), shows_balance(package)) == (False, True)
     assert EMPLOYER not in person.open(f"/cases/{number}")
+
+
+def test_a_wechat_session_does_not_read_what_a_record_has_filled_in(person):
+    silent = replace(person.citizen, acr=2, is_silent=True)
+    draft = person.fetch()
+    with pytest.raises(SignInTooOld):
+        person.call("get_draft", draft, actor=silent)
+    assert EMPLOYER not in str(person.read_case(person.submit(draft), silent))
 
 
 def test_a_typed_answer_stays(person):

@@ -20,8 +20,12 @@ from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
 from services.identity.delegation.companies import members
+from services.identity.delegation.companies import postal_address as company_address
+from services.identity.delegation.companies import queries as company_queries
 from services.identity.delegation.mandate_requests import commands as mandate_requests
+from services.identity.delegation.mandate_requests import queries as request_queries
 from services.identity.delegation.mandates import commands as mandates
+from services.identity.delegation.mandates import queries as mandate_queries
 from services.identity.delegation.postal_addresses import commands as postal_addresses
 from services.identity.demo_external_logins import WECHAT_APP_ID
 from services.identity.diagnostics.external_logins import find_other_wechat_account
@@ -30,6 +34,7 @@ from services.identity.oauth.delegation import MANDATE_TOKEN
 from services.identity.people.account_recovery import dispute_change
 from services.identity.people.persons import assurance_levels, contact_change
 from services.identity.people.persons.personal_data_export import get_personal_data
+from services.identity.people.persons.prefill_facts import get_known_facts
 from services.identity.people.persons.security_overview import get_security
 from tests.support.identity.external_login import remove
 from tests.support.identity.oauth_driver import claims_of, returned
@@ -193,6 +198,14 @@ def test_it_connects_its_own_chat_and_no_other(driver, person):
     [
         (mandates.grant, ("somebody", "elderly-card", None, "2099-01-01")),
         (mandates.accept, ("id",)),
+        (mandates.end, ("id",)),
+        (mandate_queries.list_mandates, ()),
+        (request_queries.list_made, ()),
+        (request_queries.list_asked, ()),
+        (mandate_requests.end, ("id",)),
+        (company_queries.get_company, ("id",)),
+        (company_address.get_address, ("id",)),
+        (postal_addresses.get_address, ()),
         (mandate_requests.agree, ("id",)),
         (members.invite, ("id", "somebody", "handler")),
         (members.accept, ("id",)),
@@ -206,6 +219,14 @@ def test_mandates_letters_the_name_and_the_data_export_need_the_usual_sign_in(dr
     driver.account = driver.register()
     with pytest.raises(SignInTooOld):
         call(driver, command, *arguments, actor=replace(driver.actor, is_silent=True, acr=2))
+
+
+def test_the_postal_address_is_not_filled_into_its_forms(driver):
+    driver.account = driver.register()
+    address = {"addressee": "陈晓明", "region": "广安市", "street": "幸福路8号", "postal_code": "638000"}
+    call(driver, postal_addresses.set_address, address, actor=driver.actor)
+    assert call(driver, get_known_facts, actor=driver.actor)["postal_address"]
+    assert call(driver, get_known_facts, actor=replace(driver.actor, is_silent=True))["postal_address"] is None
 
 
 @pytest.mark.parametrize("role", ["clerk", "officer", "operator", "auditor"])

@@ -14,7 +14,7 @@ COMPANY = {
 
 
 def test_a_new_representative_sees_the_members_before_acting() -> None:
-    _, client = signed_in({"identity.get_company": COMPANY})
+    _, client = signed_in({"identity.get_company": COMPANY, "identity.list_companies": {"memberships": [OWN]}})
     page = client.post(f"{PAGE}/act", follow_redirects=True)
     assert "李梅" in page.text
     assert 'value="keep"' in page.text

@@ -17,9 +17,7 @@ def as_handler() -> dict[str, str | None]:
 
 @pytest.mark.parametrize("chosen", [("mandates", "companies"), ("companies", "mandates")])
 def test_the_end_is_explained_on_the_page_of_what_was_chosen_last(chosen: tuple[str, str]) -> None:
-    _, before = signed_in(
-        {"identity.get_acting": acting_for(), "identity.get_company": {"own": {"needs_review": False}}}
-    )
+    _, before = signed_in({"identity.get_acting": acting_for(), "identity.list_companies": {"memberships": []}})
     for kind in chosen:
         before.post(f"/account/{kind}/m-1/act")
     _, after = signed_in({"identity.get_acting": NotFound("mandate")})
