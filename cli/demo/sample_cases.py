@@ -173,6 +173,9 @@ class Casework:
         return person
 
     def act(self, actor: Actor, case: SampleCase, action: str, note: str | None = None, **details: object) -> None:
+        if actor == self.staff.clerk:
+            # the one sample clerk stands for the counters of all counties
+            actor = replace(actor, region=case.item.region)
         tx = replace(self._tx, actor=actor)
         case_actions.act_on_case(tx, case.number, action, note=note, details=details, versions=ANY_VERSION)
 

@@ -53,17 +53,10 @@ def test_a_new_person_connects_once_and_then_signs_in_with_one_press(visitor, pl
     assert visitor.send(CONNECT) == "/cases"
 
     visitor.send("/logout")
-    assert visitor.open(ADDRESS) == "/login", "signing out stays signed out"
-    assert visitor.follow(BUTTON) == ADDRESS
+    assert visitor.open("/cases") == "/login", "signing out stays signed out"
+    assert visitor.follow(BUTTON) == "/cases"
 
-    address = {
-        "addressee": "周小兰",
-        "country": "CN",
-        "region": "四川省广安市",
-        "street": "示例路1号",
-        "postal_code": "638000",
-    }
-    assert visitor.send(ADDRESS, **address) == "/login"
+    assert visitor.open(ADDRESS) == "/login"
     assert "You signed in with WeChat" in visitor.page.text
     assert BUTTON not in visitor.page.text
     assert visitor.send("/login", username=phone, password=PASSWORD) == ADDRESS

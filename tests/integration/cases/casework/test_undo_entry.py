@@ -10,13 +10,14 @@ from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.casework import case_file
 from services.cases.casework.undo_entry import commands as undo_commands
 from tests.support.cases.driver import CLERK, NOW, OFFICER
+from tests.support.cases.places import read_places
 from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import FOREIGNER, citizen, nothing_due, work  # noqa: F401 - fixtures
 
 DOCUMENT = "identity"
 CORRECTION = {"missing": [{"document": DOCUMENT}], "until": "2026-03-09"}
 AT_HALL = replace(CLERK, hall="civic-centre")
-ELSEWHERE = replace(CLERK, subject="carl", hall="other-hall")
+ELSEWHERE = replace(CLERK, subject="carl", hall="other-hall", region="511602")
 
 
 def undo(work, number, actor=CLERK, sequence=None, at=NOW):  # noqa: F811
@@ -110,7 +111,7 @@ def test_only_the_latest_undoable_entry_can_be_undone_and_only_once(work):  # no
 
 def test_only_the_counter_that_entered_it_and_the_department_may_undo(work):  # noqa: F811
     number = closed(work)
-    hand_over(work, number, AT_HALL)
+    hand_over(work.given(places=read_places()), number, AT_HALL)
     agent = replace(work.citizen, act=CLERK.subject, client="hall", channel="hall")
     for stranger, error in (
         (work.citizen, NotPermitted),
