@@ -1775,7 +1775,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0168');
+INSERT INTO alembic_version VALUES ('0169');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -4,8 +4,8 @@ from alembic import op
 
 from chassis.tables import build_index
 
-revision = "0168"
-down_revision = "0167"
+revision = "0169"
+down_revision = "0168"
 
 _FILTERED_BY = "department, status, decision, item, channel, handler, assignee, due_on, due_stage, clock_from"
 
