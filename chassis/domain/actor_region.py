@@ -42,8 +42,7 @@ def with_region(actor: Actor, places: Places) -> Actor:
     roles = actor.roles if region else tuple(role for role in actor.roles if role not in _COMPETENT)
     if roles != actor.roles:
         _warn_unknown_hall(actor.hall)
-    # API clients serve their whole county, as released
-    township = None if actor.subject == actor.client else places.township_of(actor.hall)
+    township = places.township_of(actor.hall)
     return replace(actor, region=region, township=township, roles=roles, scopes=_scopes_at(actor, region))
 
 

@@ -13,7 +13,7 @@ import click
 from sqlalchemy import select
 
 from cli.common.dates import end_of_day
-from cli.common.directory_warnings import warn_of_township, warn_of_unlisted
+from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import identity_database, operator_settings
 from cli.common.suggestions import Choice, suggesting
@@ -123,7 +123,6 @@ def add(
     with suggesting(lambda: SCOPES, *new.scopes), identity_database().transaction() as session:
         commands.add_client(session, new)
         note_change(session, "client", client_id, "added")
-    warn_of_township(new.department, new.hall)
     for uri in filter(has_wildcard, (*new.redirect_uris, *new.post_logout_uris)):
         click.echo(f"warning: there are no wildcards, so {uri} matches only itself. Name each URI in full.", err=True)
     click.echo(json.dumps(_printable(new, secret), ensure_ascii=False, indent=2))
@@ -202,7 +201,6 @@ def grant(client_id: str, scope: str, hall: str | None) -> None:
     ):
         granted = commands.grant_to_client(session, client_id, scope.split(), hall)
         note_change(session, "client", client_id, f"granted {scope}{f' at {hall}' if hall else ''}")
-    warn_of_township(granted.department, granted.hall)
     click.echo(f"{client_id} may have {' '.join(granted.scopes)}")
 
 

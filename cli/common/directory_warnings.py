@@ -10,7 +10,6 @@ from typing import Any
 import click
 
 from onehall.contracts.fuzzy_lookup import Spellings
-from onehall.contracts.region_code import RegionCode
 from onehall.contracts.regions import is_within
 
 log = logging.getLogger(__name__)
@@ -26,12 +25,6 @@ def warn_of_unlisted(departments: Codes = (), halls: Codes = (), owners: Codes =
     ]
     if any(named):
         _print(_warnings(*named))
-
-
-def warn_of_township(department: str | None, hall: str | None) -> None:
-    """Print a warning if a department's client has the hall of a township, because clients work by county."""
-    if department and hall:
-        _print(_check_township(hall))
 
 
 def _print(pending: Iterator[str]) -> None:
@@ -64,15 +57,6 @@ def _warnings(
     for code in regions:
         if not any(is_within(entry["code"], code) for entry in city["directory"]["regions"]):
             yield f"the city's directory has no region within {code}. Add it at /operator/city."
-
-
-def _check_township(code: str) -> Iterator[str]:
-    from cli.common import city_context  # as in `_warnings`
-
-    for hall in city_context.current_city()["directory"]["halls"]:
-        region = RegionCode(hall["region"])
-        if hall["code"] == code and region.township:
-            yield f"the hall {code} is in a township, but this client has access to the whole county {region.county}"
 
 
 def _check(kind: str, code: str, known: Spellings[Any], accepted: Sequence[str]) -> Iterator[str]:

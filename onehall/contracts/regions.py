@@ -29,7 +29,7 @@ def is_competent(
 
 def is_of_other_township(actor: Actor, township: str | None) -> bool:
     """A township's officers have its work and that of the county, but not that of their neighbours. Cases of release
-    0.5 and older have no `township`, and neither have API clients."""
+    0.5 and older have no `township`."""
     return are_different_townships(actor.township, township)
 
 

@@ -23,7 +23,6 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from gateway.web.secret_forms import read_form_key, render_already_shown
 from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput, NotFound, TooManyAttempts
-from onehall.contracts.region_code import RegionCode
 
 router = Router()
 
@@ -47,14 +46,14 @@ async def show_new_client(page: ThisPage, template: str) -> Response:
     _require_template(template)
     await Owner(page, f"{CLIENTS}/new/{template}").call(identity.get_operator)
     entered = _read_new(FormData([("scopes", scope) for scope in TEMPLATES[template].usual_scopes]), template)
-    return _new_page(page, entered, await _list_workplaces(page), {})
+    return _new_page(page, entered, await choices(page), {})
 
 
 @router.post(CLIENTS + "/new/{template}")
 async def add_client(page: ThisPage, template: str) -> Response:
     _require_template(template)
     operator, entered = Owner(page, f"{CLIENTS}/new/{template}"), _read_new(await page.form(), template)
-    workplaces = await _list_workplaces(page)
+    workplaces = await choices(page)
     if wrong := unknown(workplaces, entered):
         await operator.call(identity.get_operator)
         return _new_page(page, entered, workplaces, dict.fromkeys(wrong, page.translate("operator.not-listed")), 422)
@@ -65,15 +64,6 @@ async def add_client(page: ThisPage, template: str) -> Response:
     except TooManyAttempts as error:
         return _new_page(page, entered, workplaces, {"name": page.translate("second.wait", seconds=error.args[0])}, 429)
     return _secret_page(page, added, is_new=True)
-
-
-async def _list_workplaces(page: Page) -> Choices:
-    """Leave out the halls of townships, because a client with such a hall reads the whole county."""
-    workplaces = await choices(page)
-    for hall in city.current().open_halls:
-        if RegionCode(hall["region"]).township:
-            workplaces["hall"].pop(hall["code"], None)
-    return workplaces
 
 
 def _require_template(template: str) -> None:

@@ -137,7 +137,8 @@ def systems_of(items: Iterable[ServiceItem], chosen: Mapping[str, store.ChosenSy
         item.code: found.system
         for item in items
         if (found := chosen.get(item.code)) is not None
-        and (found.department == item.department and item.region.startswith(found.area))
+        and found.department == item.department
+        and found.serves(item.region)
     }
 
 

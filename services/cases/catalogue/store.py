@@ -11,6 +11,7 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from onehall.contracts.region_code import RegionCode, are_different_townships
 from services.cases.catalogue.in_memory import WITHDRAWN
 from services.cases.catalogue.result_fields import granted_in
 
@@ -82,7 +83,8 @@ _AS_LAST_OFFERED = text(
     """
 )
 _SYSTEMS = text(
-    "SELECT item, system, department, area FROM system_choices JOIN case_staff ON subject = system AND is_system"
+    "SELECT item, system, department, area, township FROM system_choices"
+    " JOIN case_staff ON subject = system AND is_system"
 )
 _CLIENTS = text(
     """
@@ -139,6 +141,10 @@ class ChosenSystem:
     system: str
     department: str
     area: str
+    township: str | None
+
+    def serves(self, region: str) -> bool:
+        return region.startswith(self.area) and not are_different_townships(self.township, RegionCode(region).township)
 
 
 def list_systems(session: Session) -> dict[str, ChosenSystem]:

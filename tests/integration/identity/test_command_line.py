@@ -17,7 +17,6 @@ from sqlalchemy import text
 
 from cli.common import city_context
 from cli.demo import production_guard
-from onehall.contracts.actors import TICKETS_SCOPE
 from onehall.contracts.errors import ServiceUnavailable
 from services.identity.core import store
 from services.identity.core.audit_log.commands import record_action
@@ -469,22 +468,6 @@ def declared(monkeypatch):
     city = make_city({"name": named("临江政务")})
     monkeypatch.setattr(city_context, "current_city", lambda: city)
     return city
-
-
-@pytest.mark.parametrize(
-    ("region", "is_warned"), [("511602000000", False), ("511602001", True), ("511602001003", True)]
-)
-def test_a_system_at_a_townships_hall_is_said_to_serve_the_county(run, new_id, declared, region, is_warned):
-    declared["directory"]["halls"] = [{"code": "east", "region": region, "name": named("East")}]
-    for command in (
-        add_client_args(new_id, "--department", "civil-affairs", "--hall", "east"),
-        ("client", "grant", new_id, "--scope", "cases:work"),
-        ("client", "grant", new_id, "--scope", "cases:work", "--hall", "east"),
-    ):
-        code, printed, warned = run(*command)
-        assert (code, "whole county 511602" in warned, "warning" in printed) == (0, is_warned, False)
-    machine = ("--grant", "client_credentials", "--scope", TICKETS_SCOPE, "--hall", "east")
-    assert run("client", "add", f"{new_id}-queue", *machine)[::2] == (0, "")
 
 
 def test_a_department_outside_the_directory_is_only_warned_of(run, new_id, declared, monkeypatch):

@@ -60,14 +60,14 @@ _SEE = with_next(
 _CALL = with_next(
     text(
         """
-    INSERT INTO case_staff (subject, department, area, name, seen_at, is_system)
-    SELECT :subject, :department, :area, :name, :now, true
+    INSERT INTO case_staff (subject, department, area, name, seen_at, is_system, township)
+    SELECT :subject, :department, :area, :name, :now, true, nullif(:township, '')
     WHERE NOT EXISTS (
         SELECT FROM case_staff WHERE subject = :subject AND department = :department AND area = :area
-            AND name = :name AND seen_at > :lately
+            AND name = :name AND seen_at > :lately AND coalesce(township, '') = :township
     )
     ON CONFLICT (subject) DO UPDATE SET department = excluded.department, area = excluded.area, name = excluded.name,
-        seen_at = greatest(case_staff.seen_at, excluded.seen_at), is_system = true
+        seen_at = greatest(case_staff.seen_at, excluded.seen_at), is_system = true, township = excluded.township
     """
     )
 )
@@ -146,6 +146,7 @@ def remember_system(tx: Transaction) -> None:
         return
     name = (tx.actor.client_name or tx.actor.client)[:MAX_NAME]
     who = {"subject": tx.actor.client, "department": tx.actor.department, "area": area_of(tx.actor) or "", "name": name}
+    who["township"] = tx.actor.township or ""
     if not _is_recently_written(tx, "call", tuple(map(str, who.values())), _CALL_UPDATE_INTERVAL):
         tx.session.execute(_CALL, who | {"now": tx.now, "lately": tx.now - _CALL_UPDATE_INTERVAL})
 

@@ -55,8 +55,8 @@ def choose_system(tx: Transaction, items: object, system: str | None, with_open:
     if system is None:
         store.end_choice(tx.session, list(chosen))
     else:
-        area = _require_system(tx, system)
-        if any(not item.region.startswith(area) for item in chosen.values()):
+        known = _require_system(tx, system)
+        if any(not known.serves(item.region) for item in chosen.values()):
             raise InvalidInput([field_error("/system", "systemRegion", True)])
         store.choose(tx.session, list(chosen), system)
     catalogue.increment_revision(tx.session)
@@ -104,12 +104,12 @@ def _own_items(tx: Transaction, codes: object) -> dict[str, ServiceItem]:
     return {code: own[code] for code in codes}
 
 
-def _require_system(tx: Transaction, system: str) -> str:
-    """Return the area of a system that has called for the officer's department."""
-    known = {row.subject: str(row.area) for row in store.list_systems(tx.session, scope_of(tx.actor))}
-    if system not in known:
-        raise NotFound("system", str(system)[:64])
-    return known[system]
+def _require_system(tx: Transaction, system: str) -> catalogue.ChosenSystem:
+    """Return a system that has called for the officer's department."""
+    for row in store.list_systems(tx.session, scope_of(tx.actor)):
+        if row.subject == system:
+            return catalogue.ChosenSystem(system, str(tx.actor.department), row.area, row.township)
+    raise NotFound("system", str(system)[:64])
 
 
 def _move(tx: Transaction, key: str, job: dict[str, Any]) -> dict[str, Any]:

@@ -17,7 +17,8 @@ _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
 _HAS: Final = f"assignee = subject AND status IN ({_OPEN}) AND {in_department('coalesce(handler, cases.department)')}"
 # a system that serves all regions belongs to the officers of each hall, too
 _SYSTEMS: Final = text(
-    f"SELECT subject, name, area, seen_at, (SELECT count(*) FROM cases WHERE {_HAS} AND {in_area()}) AS open"  # noqa: S608
+    f"SELECT subject, name, area, township, seen_at,"  # noqa: S608
+    f" (SELECT count(*) FROM cases WHERE {_HAS} AND {in_area()}) AS open"
     " FROM case_staff WHERE is_system AND department = :department"
     " AND (CAST(:area AS text) IS NULL OR starts_with(:area, area) OR starts_with(area, :area))"
     " ORDER BY name, subject LIMIT 200"

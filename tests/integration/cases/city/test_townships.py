@@ -1,14 +1,16 @@
 """A township's cases go to its own officers and to the county's, whichever spelling its code has."""
 
 import uuid
+from contextlib import nullcontext
+from dataclasses import replace
 
 import pytest
 from sqlalchemy import text
 
 from chassis.domain.actor_region import with_region
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.city import empty_directory
-from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_file
 from services.cases.catalogue.district_selection import short_names
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -18,7 +20,9 @@ from services.cases.city.cross_region.contacts import contacts_of
 from services.cases.core.handling import assignable_officers, staffing
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
+from services.cases.integrations.case_systems.commands import choose_system
 from services.cases.lists import worklist
+from services.cases.lists.queries import list_cases
 from tests.support.cases.transactions import transaction
 
 HALLS = {"east": "330502001", "west": "330502002000", "county": "330502"}
@@ -75,6 +79,26 @@ def test_case_worklist_assignment_and_guide_agree(cases_database, region, halls)
     with cases_database.transaction() as session:
         County(session, region).assert_officers(set(halls))
     assert [hall.code for hall in PLACES.halls_for(region)] == halls
+
+
+@pytest.mark.parametrize(("hall", "has_case"), [("east", True), ("county", True), ("west", False)])
+def test_an_api_client_has_the_cases_of_the_officers_of_its_hall(cases_database, hall, has_case):
+    with cases_database.transaction() as session:
+        county = County(session, "330502001")
+        name = f"system-{uuid.uuid4()}"
+        system = Actor(name, name, department=county.department, scopes=(WORK_SCOPE,), hall=hall)
+        tx = transaction(session, with_region(system, PLACES), catalogue=county.catalogue, places=PLACES)
+        assert bool(list_cases(tx, None, 10)["items"]) == has_case
+        with nullcontext() if has_case else pytest.raises((NotFound, NotPermitted)):
+            case_file.get_case(tx, county.number)
+        takers = assignable_officers.list_takers(county.at("county"), [county.number], [name])
+        assert (name in takers.get(county.number, ())) == has_case
+
+        supervisor = county.at("county")
+        supervisor = supervisor.acting_as(replace(supervisor.actor, roles=("officer", "supervisor")))
+        with nullcontext() if has_case else pytest.raises(InvalidInput, match="systemRegion"):
+            choose_system(supervisor, ["birth-registration"], name)
+        session.execute(text("DELETE FROM system_choices"))
 
 
 def test_a_countys_service_sends_people_to_a_township_only_if_the_county_has_no_hall():

@@ -66,13 +66,13 @@ def test_each_template_asks_for_an_owner_and_offers_no_scope_of_the_platform(tem
     assert 'value="contacts"' not in page
 
 
-@pytest.mark.parametrize(("region", "is_offered"), [("511602", True), ("511602001", False), ("511602001003", False)])
-def test_a_system_gets_no_hall_of_a_township_because_it_would_read_the_county(region, is_offered):
+@pytest.mark.parametrize("region", ["511602", "511602001", "511602001003"])
+def test_a_system_may_have_the_hall_of_a_county_or_a_township(region):
     _, gateway = at("operator", add_client=WITH_SECRET)
     set_city(halls=[{"code": "east", "region": region, "name": named("East")}])
     url = "/operator/clients/new/system"
-    assert ('value="east"' in gateway.get(url, headers=PAGE).text) == is_offered
-    assert gateway.post(url, data={"name": "Permits", "hall": "east"}, headers=PAGE).is_success == is_offered
+    assert 'value="east"' in gateway.get(url, headers=PAGE).text
+    assert gateway.post(url, data={"name": "Permits", "hall": "east"}, headers=PAGE).is_success
 
 
 @pytest.mark.parametrize("url", ["/operator/clients/new/website", f"{HERE}/rotate", f"{HERE}/replace"])
