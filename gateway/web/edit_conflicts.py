@@ -54,6 +54,12 @@ def revision_in(posted: FormData, name: str = "revision") -> int | None:
     return int(revision) if revision.isascii() and revision.isdecimal() and len(revision) < MAX_DIGITS else None
 
 
+def revision_read(posted: FormData, name: str = "revision") -> int:
+    """Return the revision that a service must compare with its own. A form that names none has read nothing, so it
+    overwrites nothing: its sender gets the conflict, and a form with the current revision."""
+    return revision_in(posted, name) or 0
+
+
 def checksums_of(shown: Mapping[str, str]) -> str:
     return " ".join(f"{name}={_checksum(text)}" for name, text in shown.items())
 
@@ -75,9 +81,8 @@ def merge(typed: Mapping[str, str], now: Mapping[str, str], posted: FormData) ->
 
 
 def is_unchanged(posted: FormData, name: str, typed: str) -> bool:
-    """Return whether a field still has the text that the form showed when it was opened. If the posted form has no
-    checksums, because the page is of release 0.2 or older, nobody can tell, and the result is `True`."""
-    return CHECKSUMS_FIELD not in posted or _checksums_in(posted).get(name, _checksum("")) == _checksum(typed)
+    """Return whether a field still has the text that the form showed when it was opened."""
+    return _checksums_in(posted).get(name, _checksum("")) == _checksum(typed)
 
 
 def _checksums_in(posted: FormData) -> dict[str, str]:

@@ -102,10 +102,9 @@ async def change_text(page: ThisPage, event: str, channel: Channel = "") -> Resp
     url = f"{HERE}/{event}?channel={channel}"
     action = text_in(form, "do")
     if action == "publish":
-        # an open page of release 0.2 does not send the version that it has shown
-        seen = [_version_in(form, "instead_of") or SHIPPED] if "instead_of" in form else []
+        seen = _version_in(form, "instead_of") or SHIPPED
         try:
-            await page.call(notify.publish_text, event, channel, _version_in(form, "version"), *seen)
+            await page.call(notify.publish_text, event, channel, _version_in(form, "version"), seen)
         except TextChanged:
             return await _page(page, event, channel, 412, errors={"versions": page.translate("meanwhile.published")})
         return RedirectResponse(f"{url}&done=published", 303)
@@ -115,8 +114,8 @@ async def change_text(page: ThisPage, event: str, channel: Channel = "") -> Resp
             number = posted["number"] or None
             preview = await page.call(notify.preview_text, event, channel, posted["texts"], number)
             return await _page(page, event, channel, posted=form, preview=preview)
-        read = [_version_in(form, "version") or SHIPPED] if "version" in form else []
-        saved = await page.call(notify.save_text, event, channel, posted["texts"], posted["approved"], *read)
+        read = _version_in(form, "version") or SHIPPED
+        saved = await page.call(notify.save_text, event, channel, posted["texts"], posted["approved"], read)
     except TextChanged:
         return await _page(page, event, channel, 412, form, is_newer=True)
     except InvalidInput as error:

@@ -21,7 +21,7 @@ from gateway.pages.documents.attachments import size
 from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
-from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in, show_unsaved
+from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_read, show_unsaved
 from gateway.web.input_limits import MAX_TOTAL_UPLOAD_BYTES
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import problem_of
@@ -79,7 +79,7 @@ async def act(page: ThisPage, bulletin: UUID) -> Response:
     if action in DESTRUCTIVE_ACTIONS and not is_confirmed(posted):
         return await _confirm_destructive_action(page, bulletin, action, posted)
     try:
-        await page.call_as_oneself(notify.act_on_bulletin, str(bulletin), action, revision_in(posted) or 0, reason)
+        await page.call_as_oneself(notify.act_on_bulletin, str(bulletin), action, revision_read(posted), reason)
     except InvalidInput as invalid:
         errors = form.errors_by_field(invalid.faults, {}, page.translate)
         return await draft_page(page, bulletin, errors, reason=reason)
@@ -139,7 +139,7 @@ async def show_form(page: ThisPage, bulletin: UUID) -> Response:
 @router.post("/{bulletin:uuid}/edit")
 async def save(page: ThisPage, bulletin: UUID) -> Response:
     posted = await page.form()
-    typed, revision = form.typed_in(posted), revision_in(posted) or 0
+    typed, revision = form.typed_in(posted), revision_read(posted)
     # Enter in the search field presses the button that saves
     if "_search" in posted or text_in(posted, "find"):
         return await _show_again(page, bulletin, posted)
@@ -162,7 +162,7 @@ async def _show_again(page: Page, bulletin: UUID, posted: FormData, errors: dict
     names = read_posted_names(posted.multi_items())
     picker = ItemPicker(names) if errors else await search_items(page, text_in(posted, "find"), names)
     merged = MergeResult(form.typed_in(posted))
-    revision = revision_in(posted) or 0
+    revision = revision_read(posted)
     checksums = text_in(posted, CHECKSUMS_FIELD)
     return _form_page(page, str(bulletin), revision, merged, found["sites"], picker, errors, checksums=checksums)
 

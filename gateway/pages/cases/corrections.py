@@ -219,7 +219,7 @@ async def _show_changed(page: Page, file: CaseFile, form: FilledForm, posted: Fo
     the page was opened, or somebody has corrected the form."""
     if _answer_action(file) is None:
         return await show_over(page, file, form, posted)
-    version = (evidence.version_in(posted) or [file["case"]["sequence"]])[0]
+    version = evidence.version_in(posted)[0]
     with_conflicts = replace(
         form.with_conflicts(_corrected_since(file, form, version)), other_faults=(page.translate("correct.changed"),)
     )

@@ -237,7 +237,7 @@ async def confirm_forms(page: ThisPage, number: str) -> Response:
         return await show_page(page, number, 422, page.translate("online-form.tick"), error_at="confirmations")
     account = await account_of(page.rpc, page.actor)
     try:
-        await page.call(cases.confirm_forms, number, ticked, evidence.version_in(posted) or [], account)
+        await page.call(cases.confirm_forms, number, ticked, evidence.version_in(posted), account)
     except InvalidInput as error:
         message = describe_error(error.faults[0], page.translate)
         return await show_page(page, number, 422, message, error_at="confirmations")

@@ -26,9 +26,7 @@ GROUPS: Final = {"payment": ("amount", "period", "first_month", "last_month"), "
 
 
 def read_edits(posted: FormData) -> dict[str, Any]:
-    """Return the member `result` of an approval, or nothing for a page of release 0.7 or older."""
-    if DIGEST not in posted:
-        return {}
+    """Return the member `result` of an approval. Without its digest, `cases` has the officer read the draft again."""
     edits: dict[str, Any] = {"digest": text_in(posted, DIGEST)}
     edits |= {name: True for name in FLAGS if PREFIX + name in posted}
     for group, names in GROUPS.items():

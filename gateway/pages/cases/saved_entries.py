@@ -29,15 +29,14 @@ _PERSON: Final = (f"{PREFIX}concerned.name", f"{PREFIX}concerned.id_number")
 
 async def save(page: Page, number: str, posted: FormData) -> None:
     """Raise `InvalidInput` if the entries are too long."""
-    versions = version_in(posted)
-    if result_edits.DIGEST not in posted or not versions:
+    if result_edits.DIGEST not in posted:
         return
     entries = _read_entries(posted)
     if _make_checksum(entries) == text_in(posted, CHECKSUM):
         return
     # If a colleague has taken or decided the case, the button's own request reports that.
     with suppress(ActionNotAllowed, NotFound, NotPermitted):
-        await page.call(cases.save_result_entries, number, entries, versions[0])
+        await page.call(cases.save_result_entries, number, entries, version_in(posted)[0])
 
 
 def restore(file: CaseFile, prefilled: Mapping[str, Any]) -> FormData:

@@ -16,7 +16,7 @@ from gateway.pages.documents.attachments import are_refused, save_uploads, uploa
 from gateway.rpc.methods import cases
 from gateway.web import confirmed_warnings
 from gateway.web.confirm_page import Confirmation, fields_of, render_confirmation
-from gateway.web.edit_conflicts import revision_in, show_unsaved
+from gateway.web.edit_conflicts import revision_read, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.action_warnings import NOTHING_LISTED
@@ -60,7 +60,7 @@ async def answer_question(page: ThisPage, number: str) -> Response:
             await page.call(cases.delete_attachment, removed)
         return await show_page(page, number, posted=posted)
     try:
-        await page.call(cases.answer_question, number, text, revision_in(posted, "_question"))
+        await page.call(cases.answer_question, number, text, revision_read(posted, "_question"))
     except InvalidInput as error:
         message = (
             t("ask.answer-needed") if error.faults[0]["rule"] == "required" else describe_error(error.faults[0], t)

@@ -180,10 +180,10 @@ async def _ask_before_refusing(page: Page, number: str, action: str, posted: For
     )
 
 
-def _has_changed(file: CaseFile, read: list[int] | None) -> bool:
+def _has_changed(file: CaseFile, read: list[int]) -> bool:
     """Optimistic locking: return whether somebody has changed the case since the version that staff have `read`.
     Entries that the platform writes by itself as time passes do not count."""
-    if read is None or read == [file["case"]["sequence"]]:
+    if read == [file["case"]["sequence"]]:
         return False
     since = [entry for entry in file["history"] if entry["sequence"] > read[0]]
     return not since or any(entry["event"] not in BY_CLOCK for entry in since)
@@ -278,7 +278,7 @@ async def _show_changed(page: Page, file: CaseFile, action: str, posted: FormDat
     this same form, the button was only pressed twice. Then continue as after a successful action."""
     number, note = file["case"]["number"], refusal_confirmation.note_in(posted, action)
     version = evidence.version_in(posted)
-    if version and refusal_confirmation.is_done(file, action, note, version[0]):
+    if refusal_confirmation.is_done(file, action, note, version[0]):
         return await _redirect_after_action(page, number, action, posted)
     return await show_page(page, number, status, page.translate(_CONFLICT_MESSAGES[status]), posted=posted, file=file)
 
@@ -302,15 +302,13 @@ async def _save_internal_note(page: Page, number: str, posted: FormData) -> Form
     text = text_in(posted, "text")
     if not text:
         return posted
-    await page.call(cases.add_note, number, text, *_notes_read(posted))
+    await page.call(cases.add_note, number, text, _notes_read(posted))
     return FormData([(name, value) for name, value in posted.multi_items() if name != "text"])
 
 
-def _notes_read(posted: FormData) -> tuple[int, ...]:
-    """Return the number of notes that the page has shown, as an argument for `cases`. An open page of release 0.3 or
-    older does not say it."""
-    read = edit_conflicts.revision_in(posted, edit_conflicts.LAST_READ)
-    return () if read is None else (read,)
+def _notes_read(posted: FormData) -> int:
+    """Return the number of notes that the page has shown."""
+    return edit_conflicts.revision_read(posted, edit_conflicts.LAST_READ)
 
 
 async def _ask_whether_seen(page: Page, number: str, action: str, posted: FormData) -> Response:
@@ -349,7 +347,7 @@ async def add_note(page: ThisPage, number: str) -> Response:
     if file_error:
         return await show_page(page, number, 422, file_error, result_file.FIELD_ID, posted=posted)
     try:
-        await page.call(cases.add_note, number, text_in(posted, "text"), *_notes_read(posted))
+        await page.call(cases.add_note, number, text_in(posted, "text"), _notes_read(posted))
     except InvalidInput as error:
         return await show_page(page, number, 422, _note_error(page, error), posted=posted)
     is_in_draft = result_edits.has_entries(posted) or result_edits.list_edited(posted)

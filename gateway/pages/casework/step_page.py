@@ -16,7 +16,7 @@ from gateway.pages.documents.attachments import are_refused, save_uploads, uploa
 from gateway.pages.documents.evidence import version_in
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc.methods import cases
-from gateway.web.edit_conflicts import revision_in
+from gateway.web.edit_conflicts import revision_read
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.files import MAX_BYTES, RESULT_TYPES, accepted
@@ -42,7 +42,7 @@ async def save_step(page: ThisPage, number: str, step: str) -> Response:
     file, record = await _read(page, number, step)
     if record is None or (record.is_applicants and not record.view["may_change"]):
         return _back(page, file)
-    form, revision = FilledForm.posted(record.item, posted, page.translate), revision_in(posted, "_revision")
+    form, revision = FilledForm.posted(record.item, posted, page.translate), revision_read(posted, "_revision")
     if not record.view["may_change"]:
         return _render(page, file, record, form, revision, 409)
     if are_refused(page):
@@ -55,7 +55,7 @@ async def save_step(page: ThisPage, number: str, step: str) -> Response:
 
 
 async def _submit(page: Page, file: CaseFile, record: Record, form: FilledForm, posted: FormData) -> Response:
-    number, revision = file["case"]["number"], revision_in(posted, "_revision")
+    number, revision = file["case"]["number"], revision_read(posted, "_revision")
     try:
         if "form" in record.step:
             await page.call(cases.save_step_record, number, record.step["code"], form.content, revision)

@@ -97,7 +97,8 @@ class Editor:
         in_use = InUse(departments=[], halls=[])
         if delete or not (city.current().city["is_declared"] and city.current().city["source"] == "database"):
             in_use = await self.page.call_as_oneself(identity.get_in_use)
-        revision = revision or self.directory.revision
+        if revision is None:
+            revision = self.directory.revision
         result = await self.page.call_as_oneself(cases.change_directory, change, revision, in_use, dry_run)
         return {error["field"]: self._message_of(error) for error in result["errors"]}
 

@@ -15,7 +15,7 @@ from gateway.pages.city.entries import Editor
 from gateway.pages.city.entry_fields import Entry
 from gateway.rpc.catalogue_cache import ItemSearch
 from gateway.web.confirm_page import is_cancelled
-from gateway.web.edit_conflicts import revision_in
+from gateway.web.edit_conflicts import revision_read
 from gateway.web.item_choices import ItemChoices, item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts import typed
@@ -54,7 +54,7 @@ async def save_line(page: ThisPage, code: str) -> Response:
     try:
         if question := await editor.ask_about_bookings(hall | change, posted):
             return question
-        faults = await editor.change(hall | change, revision=revision_in(posted))
+        faults = await editor.change(hall | change, revision=revision_read(posted))
     except TextChanged:
         return _render(editor, hall, 412, posted, page.translate("lines.changed"))
     if faults:
@@ -84,7 +84,7 @@ async def save_line_services(page: ThisPage, code: str, letter: str) -> Response
     try:
         if question := await editor.ask_about_bookings(hall | {"lines": lines}, posted):
             return question
-        faults = await editor.change(hall | {"lines": lines}, revision=revision_in(posted))
+        faults = await editor.change(hall | {"lines": lines}, revision=revision_read(posted))
     except TextChanged:
         return await _render_services(editor, hall, line, chosen, 412, page.translate("lines.changed"))
     if faults:

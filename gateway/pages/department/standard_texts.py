@@ -19,7 +19,7 @@ from gateway.i18n import LANGUAGES, choose_language
 from gateway.rpc.catalogue_cache import ItemSearch
 from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, render_confirmation
-from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in, show_unsaved
+from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_read, show_unsaved
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error, problem_of
@@ -79,7 +79,7 @@ async def show_text(page: ThisPage, text: UUID) -> Response:
 @router.post("/{text:uuid}")
 async def save(page: ThisPage, text: UUID) -> Response:
     posted = await page.form()
-    typed, revision = {name: text_in(posted, name) for name in FIELDS}, revision_in(posted) or 0
+    typed, revision = {name: text_in(posted, name) for name in FIELDS}, revision_read(posted)
     try:
         await _save(page, text, revision, typed)
     except InvalidInput as invalid:
@@ -122,7 +122,7 @@ async def ask_before_removing(page: ThisPage, text: UUID) -> Response:
 
 @router.post("/{text:uuid}/remove")
 async def remove(page: ThisPage, text: UUID) -> Response:
-    revision = revision_in(await page.form()) or 0
+    revision = revision_read(await page.form())
     try:
         await page.call_as_oneself(cases.remove_standard_text, str(text), [revision])
     except TextChanged:

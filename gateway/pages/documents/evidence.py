@@ -23,7 +23,7 @@ from gateway.pages.forms.fields import as_posted
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, id_number_of, why_unused
 from gateway.web.dates import is_day, last_day
-from gateway.web.edit_conflicts import revision_in
+from gateway.web.edit_conflicts import revision_read
 from gateway.web.masking import is_identifier, mask
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
@@ -389,11 +389,10 @@ async def _decide(page: Page, number: str, document: str, posted: FormData) -> N
         await page.call(cases.decide_on_evidence, number, document, act, (reason or None) if act == "use" else None)
 
 
-def version_in(posted: FormData) -> list[int] | None:
+def version_in(posted: FormData) -> list[int]:
     """Return the version of the case that the person had on the page when they posted this form (for optimistic
-    locking), as a list with one number. Return `None` if the form does not name it."""
-    version = revision_in(posted, "_version")
-    return None if version is None else [version]
+    locking), as a list with one number."""
+    return [revision_read(posted, "_version")]
 
 
 def _error_code_of(error: ActionNotAllowed | CaseChanged | InvalidInput) -> str:

@@ -18,7 +18,7 @@ from gateway.pages.feedback.message_form import department_names
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
 from gateway.rpc.methods import cases, rating
 from gateway.usecases.message_routing import find_department
-from gateway.web.edit_conflicts import LAST_READ, revision_in, show_unsaved
+from gateway.web.edit_conflicts import LAST_READ, revision_read, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error, problem_of
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, TextChanged, TooManyAttempts
@@ -142,6 +142,10 @@ async def _act(page: Page, message_id: str, back: str) -> Response:
     try:
         note = with_standard_text(posted, "note")
         details = await _details(page, posted, action) | {"pictures": pictures}
+        if back.startswith(work.prefix):
+            details["revision"] = revision_read(posted)
+        else:
+            details["read"] = revision_read(posted, LAST_READ)
         await page.call(rating.act_on_message, message_id, action, note or None, details)
     except InvalidInput as error:
         if (fault := error.faults[0])["pointer"] == "/township":
@@ -181,8 +185,6 @@ async def _details(page: Page, posted: FormData, action: str) -> dict[str, Any]:
         "solved": {"yes": True, "no": False}.get(text_in(posted, "solved")),
         "score": int(score) if score in SCORES else None,
         "checked": text_in(posted, "checked") == "1",
-        "revision": revision_in(posted),
-        **({"read": read} if (read := revision_in(posted, LAST_READ)) is not None else {}),
     }
     if action == "hand_on" and (office := text_in(posted, "department")):
         department, _, region = office.partition(" ")

@@ -11,7 +11,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import rating
-from gateway.web.edit_conflicts import revision_in
+from gateway.web.edit_conflicts import revision_read
 from gateway.web.input_limits import MAX_TEXT
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
@@ -51,7 +51,7 @@ async def act_on_rectification(page: ThisPage, rectification: str) -> Response:
     posted = await page.form()
     chosen, note = text_in(posted, "action"), text_in(posted, "note")
     action, decision = ("review", chosen) if chosen in DECISIONS else (chosen, None)
-    error, status = await _act(page, rectification, action, note, decision, revision_in(posted))
+    error, status = await _act(page, rectification, action, note, decision, revision_read(posted))
     if not error:
         # after a review, the rectification is no longer in the reviewer's hands, so go back to the list
         return RedirectResponse(f"{PAGE}?show=to-review" if decision else f"{PAGE}/{rectification}", 303)

@@ -16,7 +16,7 @@ from gateway.pages.item_editor.fields import chinese
 from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.download_fallback import require_saving
-from gateway.web.edit_conflicts import revision_in
+from gateway.web.edit_conflicts import revision_read
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput, TextChanged
 from onehall.contracts.responses.item_editing import MAX_BYTES
@@ -51,7 +51,7 @@ async def upload_source(page: ThisPage, code: str) -> Response:
     if len(content) > MAX_BYTES:
         return await _show(page, code, 413, [page.word("item-refused", "maxBytes")])
     try:
-        await page.call(cases.upload_item_source, code, b64encode(content).decode(), revision_in(form.fields) or 0)
+        await page.call(cases.upload_item_source, code, b64encode(content).decode(), revision_read(form.fields))
     except (InvalidInput, TextChanged) as error:
         return await _show_refusal(page, code, error)
     return RedirectResponse(f"/department/items/{code}/file?uploaded=1", 303)
@@ -76,7 +76,7 @@ async def confirm_discarding(page: ThisPage, code: str) -> Response:
 @router.post("/discard")
 async def discard_item_draft(page: ThisPage, code: str) -> Response:
     try:
-        await page.call(cases.discard_item_draft, code, revision_in(await page.form()) or 0)
+        await page.call(cases.discard_item_draft, code, revision_read(await page.form()))
     except (InvalidInput, TextChanged) as error:
         return await _show_refusal(page, code, error)
     return RedirectResponse("/department/items?done=discard", 303)

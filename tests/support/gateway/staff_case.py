@@ -32,3 +32,7 @@ def with_worklist(rows: list[Any], **more: Any) -> tuple[FakeRpc, GatewayClient]
     rpc, client = staff(list_work={"items": rows, "next": None, "colleagues": colleagues} | more)
     rpc.answers["rating.get_work_counts"] = {"message": 7, "rectification": 0}
     return rpc, client
+
+
+UNEDITED = {"result": {"digest": "", "values": {}, "emptied": []}, "confirmed": []}
+"""The details of an approval for which a test has posted no field of the draft."""

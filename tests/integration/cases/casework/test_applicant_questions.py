@@ -102,7 +102,7 @@ def test_who_works_on_the_case_asks_and_any_clerk_enters_an_answer(office):
     ]
     office.question()
     assert office.reply(actor=stranger).status_code == office.add_photo(CLERK).status_code == 404
-    office.page(CLERK, "/answer", data={"reply.text": "<b>12</b>"})
+    office.page(CLERK, "/answer", data={"reply.text": "<b>12</b>", "_question": office.case()["sequence"]})
     shown = office.page(office.citizen).text
     assert "工作人员代录" in shown
     assert "&lt;b&gt;12" in shown
@@ -158,9 +158,8 @@ def test_a_photo_is_private_until_the_answer_and_then_stays(office):
 def test_an_answer_takes_a_photo_as_large_as_a_phone_makes_it(office):
     office.question()
     photo = ("door.jpg", picture("JPEG") + bytes(2_000_000))
-    assert (
-        office.page(office.citizen, "/answer", data={"reply.text": "12号"}, files={"_files": photo}).status_code == 303
-    )
+    answer = {"reply.text": "12号", "_question": office.case()["sequence"]}
+    assert office.page(office.citizen, "/answer", data=answer, files={"_files": photo}).status_code == 303
     assert 'alt="door.jpg"' in office.page(office.dan).text
 
 
@@ -182,7 +181,7 @@ def test_the_applicant_reads_the_open_question_before_the_answered_ones(office):
     ],
 )
 def test_a_correction_without_a_tick_warns_and_offers_a_question(office, button, after):
-    form = {"action": "request_correction", "note": QUESTION}
+    form = {"action": "request_correction", "note": QUESTION, "_version": "1"}
     assert "改为询问申请人" in office.page(office.dan, "/actions", data=form).text
     assert office.case()["sequence"] == 1
     office.page(office.dan, "/actions", data=form | {"_confirmed": "nothing-listed"} | button)

@@ -9,6 +9,7 @@ from onehall.contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, NotPermi
 from services.cases.rules.workflow import step_conditions
 from tests.support.cases.served_case import ServedCase
 from tests.support.cases.step_rules import item_with
+from tests.support.gateway.item_editing import PageForm
 
 pytestmark = pytest.mark.no_retry
 
@@ -91,7 +92,7 @@ def test_an_approval_answers_a_step_that_was_not_passed_even_if_it_is_no_longer_
     assert "“现场核查”未通过" in office.page(office.dan).text
     assert "confirm" in office.refused("approve")
 
-    form = {"action": "approve", "_version": str(read(office)["case"]["sequence"])}
+    form = PageForm(office.page(office.dan).text, "acts").fields | {"action": "approve"}
     assert "有环节没有通过" in office.page(office.dan, "/actions", data=form).text
     form["_confirmed"] = ["not-passed", "unverified"]
     assert "请填写仍予批准的理由" in office.page(office.dan, "/actions", data=form).text

@@ -51,6 +51,7 @@ from tests.support.gateway.fakes import (
     web_session,
 )
 from tests.support.gateway.sessions import EMPTY, MANDATE, acting, acting_for, signed_in
+from tests.support.gateway.staff_case import UNEDITED
 
 CLOSED = CASE | {"status": "closed", "decision": "approved"}
 RATING_ANSWERS = {
@@ -224,7 +225,7 @@ def test_an_officer_sees_the_actions_with_a_note() -> None:
     rpc, client = signed_in({"cases.get_case_file": file, "cases.act_on_case": CASE}, roles=["officer"])
     assert 'id="note"' in client.get("/cases/OH-1").text
     assert client.post("/cases/OH-1/actions", data={"action": "approve", "note": "yes"}).status_code == 303
-    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "yes", None, {"confirmed": []}, None)]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "yes", None, UNEDITED, [0])]
 
 
 @pytest.mark.parametrize(
@@ -251,7 +252,7 @@ def test_invalid_note_is_shown_again_with_its_error(error: Any, words: str) -> N
 def test_crlf_counts_as_one_character() -> None:
     rpc, client = signed_in({"cases.act_on_case": CASE, **RATING_ANSWERS})
     client.post("/cases/OH-1/actions", data={"action": "refuse", "refuse.reason": "a\r\nb", "sure": "yes"})
-    assert rpc.of("cases.act_on_case") == [("OH-1", "refuse", "a\nb", None, None, None)]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "refuse", "a\nb", None, None, [0])]
     lines = "\r\n".join("a" * 500)
     assert client.post("/cases/OH-1/rating", data={"score": "4", "comment": lines}).status_code == 200
     page = client.post("/cases/OH-1/rating", data={"score": "4", "comment": "a" * 1_001})
@@ -305,7 +306,7 @@ def test_a_correction_starts_from_what_was_filed() -> None:
     assert "照片" in page.text
     assert client.post("/cases/OH-1/correct", data={"full_name": "李四", "ground": "home"}).status_code == 303
     assert rpc.of("cases.act_on_case") == [
-        ("OH-1", "correct", None, {"full_name": "李四", "ground": "home"}, None, None, {"account": {}})
+        ("OH-1", "correct", None, {"full_name": "李四", "ground": "home"}, None, [0], {"account": {}})
     ]
 
 

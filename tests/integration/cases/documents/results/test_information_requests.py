@@ -5,7 +5,9 @@ from dataclasses import replace
 import pytest
 
 from chassis.domain.remedies import describe_remedy
+from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
+from services.cases.casework.progress.queries import list_standing
 from services.cases.catalogue.family_proposals import is_named_as_information_request
 from services.cases.catalogue.links.model import Links, ResultLink
 from tests.support.cases.result_drafts import CHINESE, Office, service, translate
@@ -147,9 +149,10 @@ def test_a_refusal_needs_its_ground(office):
 def test_a_non_acceptance_names_both_orders_with_their_conditions(office):
     number = office.apply("imported")
     office.act(number, "not_accept", note="不予公开")
-    remedy = read_remedy(office, number)
-    assert "第十四条至第十六条不予公开全部或者部分信息的，应当先" in remedy
-    assert "其他情形，也可以" in remedy
+    remedy = office.do(list_standing, [number], actor=Actor("notify", "notify", scopes=("contacts",)))[number]["remedy"]
+    words = "".join(describe_remedy(remedy, "zh-Hans").paragraphs)
+    assert "第十四条至第十六条不予公开全部或者部分信息的，应当先" in words
+    assert "其他情形，也可以" in words
 
 
 def test_a_document_of_an_earlier_release_keeps_its_wording():

@@ -10,7 +10,7 @@ from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.gateway.fakes import CASE, FILE, ITEM
 from tests.support.gateway.results import NUMBER, RESULT, SUM, VERIFIED
 from tests.support.gateway.sessions import signed_in
-from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
+from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, UNEDITED, staff
 
 translate = CATALOGUES["en"]
 
@@ -40,7 +40,7 @@ def test_granted_fields_are_submitted_with_the_decision() -> None:
     mark = re.search(r'name="_granted" value="([^"]*)"', page)
     assert mark
     gateway.post(SENT_TO, data=TYPED | {"_granted": mark[1], "action": "approve"})
-    assert rpc.of("cases.act_on_case")[-1][4] == {
+    assert rpc.of("cases.act_on_case")[-1][4] == UNEDITED | {
         "granted": {"amount": "much <b>", "is_final": True},
         "confirmed": [],
     }

@@ -10,7 +10,7 @@ from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.cases.next_step import Shown, next_step
 from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.gateway.fakes import CASE, FILE, ITEM
-from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
+from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, UNEDITED, staff
 
 translate = CATALOGUES["en"]
 PERMIT = {"name": ITEM["name"], "electronic": True, "replaces_by": ["id_number"]}
@@ -30,7 +30,7 @@ def test_page_asks_for_a_choice_and_shows_the_differences() -> None:
     posted = {"next": "approve", "_version": "1", "newer": "ask", "note": "fine"}
     page = gateway.post(SENT_TO, data=posted, headers=ENGLISH)
     assert page.status_code == 422
-    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "fine", None, {"newer": "ask", "confirmed": []}, [1])]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "fine", None, UNEDITED | {"newer": "ask"}, [1])]
     for shown in (translate("newer.title"), "&lt;Old Street&gt;", "New Street", 'href="/cases/OH-2"'):
         assert shown in page.text
     assert 'name="next" value="approve"' in page.text
@@ -74,7 +74,7 @@ def test_the_page_asks_before_a_certificate_is_shortened() -> None:
 def test_the_choice_goes_with_the_approval(choice: str) -> None:
     rpc, gateway = staff(file=OFFERED)
     assert gateway.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": choice}).status_code == 303
-    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", None, None, {"newer": choice, "confirmed": []}, [1])]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", None, None, UNEDITED | {"newer": choice}, [1])]
 
 
 @pytest.mark.parametrize(("status", "text"), [("valid", "next.result-online"), ("superseded", "next.replaced")])

@@ -150,7 +150,7 @@ def test_only_a_valid_version_number_is_published(version: str, published: list[
         "/operator/texts/case.accepted", data={"do": "publish", "version": version}, headers=HTML | {"Origin": BASE}
     )
     assert response.status_code == (303 if published else 404)
-    assert [call[-1] for call in rpc.of("notify.publish_text")] == published
+    assert [call[2] for call in rpc.of("notify.publish_text")] == published
 
 
 @pytest.mark.parametrize(("channel", "missing"), [("mail", "email address"), ("sms", "phone number")])

@@ -22,6 +22,7 @@ from tests.support.gateway.fakes import (
     make_gateway_client,
     web_session,
 )
+from tests.support.gateway.staff_case import UNEDITED
 
 PAGE, SENT_TO = "/cases/OH-1", "/cases/OH-1/actions"
 REASON = "The lease ended in March.\nRenew it <first>."
@@ -67,8 +68,8 @@ def test_confirmation_page_asks_for_the_reason_and_states_the_consequences(actio
     assert rpc.of("cases.act_on_case") == [("OH-1", action, REASON, None, None, [1])]
 
 
-@pytest.mark.parametrize(("is_deemed", "confirmed"), [(True, "deemed-renewed"), (False, "")])
-def test_refusing_a_renewal_confirms_only_what_the_page_says(is_deemed: bool, confirmed: str) -> None:
+@pytest.mark.parametrize("is_deemed", [True, False])
+def test_refusing_a_renewal_confirms_only_what_the_page_says(is_deemed: bool) -> None:
     renewal = {"last_day": "2027-03-01", "is_deemed_granted": is_deemed}
     rpc, gateway = officer(get_case_file=FILE | {"actions": ["refuse"], "assigned": "me", "renewal": renewal})
     day = translate.day("2027-03-01")
@@ -76,17 +77,18 @@ def test_refusing_a_renewal_confirms_only_what_the_page_says(is_deemed: bool, co
     assert notice in unescape(gateway.get(PAGE, headers=ENGLISH).text)
     asked = gateway.post(SENT_TO, data=typed(), headers=ENGLISH).text
     assert (translate("renewal.refusal", day=day) in asked) is is_deemed
-    assert f'name="_confirmed" value="{confirmed}"' in asked
-    gateway.post(SENT_TO, data=typed(sure="yes", _confirmed=confirmed))
-    assert rpc.of("cases.act_on_case")[0][4] == {"confirmed": [confirmed]}
+    confirmed = re.findall(r'name="_confirmed" value="([^"]*)"', asked)
+    assert confirmed == (["deemed-renewed"] if is_deemed else [])
+    gateway.post(SENT_TO, data=typed(sure="yes") | {"_confirmed": confirmed})
+    assert rpc.of("cases.act_on_case")[0][4] == ({"confirmed": confirmed} if is_deemed else None)
 
 
 @pytest.mark.parametrize(("note", "is_prefilled"), [("The lease has ended.", True), ("同意", False)])
 def test_note_prefills_the_reason_unless_it_is_an_approval(note: str, is_prefilled: bool) -> None:
     _, gateway = officer()
-    confirmation = gateway.post(SENT_TO, data={"action": "refuse", "note": note}).text
+    confirmation = gateway.post(SENT_TO, data={"action": "refuse", "_version": "1", "note": note}).text
     assert (field(note) in confirmation) is is_prefilled
-    chosen = gateway.post(SENT_TO, data={"action": "refuse", "note": "", "standard_text": note}).text
+    chosen = gateway.post(SENT_TO, data={"action": "refuse", "_version": "1", "note": "", "standard_text": note}).text
     assert (field(note) in chosen) is is_prefilled
 
 
@@ -96,7 +98,7 @@ def test_only_texts_for_refusals_are_offered_as_its_reason() -> None:
     file = FILE | {"actions": ["approve", *REASONED], "assigned": "me", "texts": texts}
     _, gateway = officer(get_case_file=file)
     for action, offered in (("refuse", ["for refusal", "for None"]), ("reopen", ["for None"])):
-        page = gateway.post(SENT_TO, data={"action": action}).text
+        page = gateway.post(SENT_TO, data={"action": action, "_version": "1"}).text
         assert re.findall(r">(for \w+)</option>", page) == offered
 
 
@@ -169,27 +171,23 @@ def test_a_warning_about_a_company_is_asked_again_until_it_has_a_reason() -> Non
 def test_approving_is_one_press() -> None:
     rpc, gateway = officer()
     assert gateway.post(SENT_TO, data=typed(action="approve")).status_code == 303
-    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "同意", None, {"confirmed": []}, [1])]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "同意", None, UNEDITED, [1])]
 
 
 @pytest.mark.parametrize(
-    "reason", ["", " \n", "同意", "同意。", "情况属实，同意办理", "審核通過", "OK", "Agreed.", "approved"]
+    ("action", "rule", "message"),
+    [
+        ("refuse", "required", translate("refusal.reason-needed")),
+        ("refuse", "readsAsApproval", translate("refusal.is-approval", reason="OK")),
+        ("extend_limit", "readsAsApproval", translate("extension.no-reason", reason="OK")),
+    ],
 )
-def test_an_approval_or_nothing_is_no_reason(reason: str) -> None:
-    rpc, gateway = officer()
-    page = gateway.post(SENT_TO, data=typed(reason=reason, sure="yes"), headers=ENGLISH)
+def test_a_refused_reason_is_explained_at_its_field(action: str, rule: str, message: str) -> None:
+    _, gateway = officer(act_on_case=InvalidInput([{"pointer": "/note", "rule": rule, "value": "OK"}]))
+    page = gateway.post(SENT_TO, data=typed(action, reason="OK", sure="yes"), headers=ENGLISH)
     assert page.status_code == 422
     assert 'href="#reason"' in page.text
-    assert not rpc.of("cases.act_on_case")
-
-
-@pytest.mark.parametrize(
-    "reason", ["不同意", "未通过审核", "同意撤回原申请，本件不再办理", "Not approved: no lease", "OK was 2024"]
-)
-def test_text_that_only_contains_an_approval_word_is_a_valid_reason(reason: str) -> None:
-    rpc, gateway = officer()
-    assert gateway.post(SENT_TO, data=typed(reason=reason, sure="yes")).status_code == 303
-    assert rpc.of("cases.act_on_case")[0][2] == reason
+    assert message in unescape(page.text)
 
 
 def test_cancelling_the_confirmation_keeps_all_input() -> None:

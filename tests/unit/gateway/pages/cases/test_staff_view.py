@@ -15,7 +15,7 @@ from gateway.pages.cases import move_or_delete_file
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, ServiceUnavailable
 from tests.support.cases.subsidy_item import subsidy_item
 from tests.support.gateway.fakes import CASE, HISTORY, ITEM, NAME, bearer, documents_of
-from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, WAITING, staff
+from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, UNEDITED, WAITING, staff
 
 translate = CATALOGUES["en"]
 AT_ONCE = ["accept_and_approve", "accept_and_refuse"]
@@ -26,7 +26,7 @@ def test_action_redirects_to_the_next_case_and_keeps_the_list_filter() -> None:
     posted = {"next": "accept_and_approve", "_version": "1", "shown": "unassigned"}
     there = gateway.post(SENT_TO, data=posted).headers["location"]
     assert there == "/cases/OH-2?shown=unassigned&did=accept_and_approve&before=OH-1"
-    assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, {"confirmed": []}, [1])]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, UNEDITED, [1])]
     assert rpc.of("cases.take_next_work") == [("OH-1", True)]
     page = gateway.get(there, headers=ENGLISH).text
     assert f"{translate('office.event.case.approved')} · <a" in page

@@ -10,7 +10,7 @@ from gateway.i18n import CATALOGUES, LANGUAGES
 from tests.support.gateway.applicant_client import EN, FakeDraft
 from tests.support.gateway.counter import FORM, filing, serving
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, documents_of
-from tests.support.gateway.staff_case import PAGE, SENT_TO, staff
+from tests.support.gateway.staff_case import PAGE, SENT_TO, UNEDITED, staff
 
 translate = CATALOGUES["en"]
 PHOTO = {
@@ -60,9 +60,7 @@ def test_with_the_photo_the_page_approves_and_lets_the_service_check_it() -> Non
     assert 'value="ask_for_photo"' not in page
     assert 'name="_granted" value="1"' in page
     gateway.post(SENT_TO, data={"next": "accept_and_approve", "_version": "1", "_granted": "1"})
-    assert rpc.of("cases.act_on_case") == [
-        ("OH-1", "accept_and_approve", None, None, {"granted": {}, "confirmed": []}, [1])
-    ]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, UNEDITED | {"granted": {}}, [1])]
 
 
 @pytest.mark.parametrize("documents", [LACKING, PRESENT])

@@ -66,8 +66,8 @@ def test_a_decision_is_sent_as_a_review() -> None:
     assert gateway.post(PAGE, data={"action": "uphold", "note": "Why."}).headers["location"].endswith("?show=to-review")
     assert gateway.post(PAGE, data={"action": "answer", "note": "Here."}).headers["location"].endswith(PAGE)
     assert rpc.of("rating.act_on_rectification") == [
-        (ROW["id"], "review", "Why.", "uphold"),
-        (ROW["id"], "answer", "Here.", None),
+        (ROW["id"], "review", "Why.", "uphold", 0),
+        (ROW["id"], "answer", "Here.", None, 0),
     ]
 
 
