@@ -69,5 +69,5 @@ def company(base: str, everybody: Mapping[str, Caller]) -> Iterator[tuple[dict[s
             "member-officer": sign_in("officer2"),
             "ex-member": founder,
         }
-        founder.api.delete(f"/api/v1/memberships/{own}").raise_for_status()
+        founder.api.delete(f"/api/v1/memberships/{own}?confirmed=only-representative").raise_for_status()
         yield callers, objects

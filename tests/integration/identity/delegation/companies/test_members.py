@@ -336,6 +336,14 @@ def test_staff_find_a_company_by_code_or_name(driver, owner, company):
         find_companies(driver.as_call(owner.actor), code)
 
 
+def test_the_representative_leaves_only_after_confirming_the_warning(owner):
+    with pytest.raises(InvalidInput, match="only-representative"):
+        owner.do(members.end, owner.id)
+    assert len(owner.memberships()) == 1
+    owner.do(members.end, owner.id, ["only-representative"])
+    assert owner.memberships() == []
+
+
 def test_work_goes_on_after_the_representative_closes_their_account(driver):
     owner = new_owner(driver, account=driver.register())
     manager = owner.add("manager")

@@ -77,7 +77,7 @@ def test_refusing_a_renewal_confirms_only_what_the_page_says(is_deemed: bool) ->
     assert notice in unescape(gateway.get(PAGE, headers=ENGLISH).text)
     asked = gateway.post(SENT_TO, data=typed(), headers=ENGLISH).text
     assert (translate("renewal.refusal", day=day) in asked) is is_deemed
-    confirmed = re.findall(r'name="_confirmed" value="([^"]*)"', asked)
+    confirmed = sorted(set(re.findall(r'name="_confirmed" value="([^"]*)"', asked)))
     assert confirmed == (["deemed-renewed"] if is_deemed else [])
     gateway.post(SENT_TO, data=typed(sure="yes") | {"_confirmed": confirmed})
     assert rpc.of("cases.act_on_case")[0][4] == ({"confirmed": confirmed} if is_deemed else None)

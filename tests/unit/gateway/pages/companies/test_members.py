@@ -34,6 +34,7 @@ def test_a_representative_is_warned_before_leaving(member: str, is_warned: bool)
     _, client = signed_in({"identity.get_company": COMPANY | {"members": [OWN, HANDLER]}})
     page = client.post(PAGE, data={"remove": member}, headers={"Accept-Language": "en"})
     assert ("only legal representative of 好味餐饮" in page.text) is is_warned
+    assert ('name="_confirmed" value="only-representative"' in page.text) is is_warned
 
 
 @pytest.mark.parametrize("rights", [{"role": "restricted"}, {"role": "handler", "items": "food"}])
