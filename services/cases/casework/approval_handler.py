@@ -35,6 +35,8 @@ class Approve(Handler):
     def require_possible(self, change: Change) -> None:
         if not self.is_offered(self.tx, self.case):
             raise ActionNotAllowed(self.rule.name, self.case.status)
+        if self.item.procedure.step(self.case.step, self.case.status).in_person:
+            raise InvalidInput([Fault(pointer="/action", rule="visitRecorded", value=True)])
 
     def prepare(self, change: Change) -> Change:
         tx = self.tx

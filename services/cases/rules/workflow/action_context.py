@@ -63,7 +63,7 @@ class Details:
     """The details of an action besides its note.
 
     `to` is a department, a step or a colleague's account, depending on the action. `tracking` is the tracking number of
-    a letter or parcel. `seen` are documents whose originals staff have seen. If `seen` is given, no other document may
+    a letter or parcel. `seen` are documents whose originals staff have seen. At an acceptance, no other document may
     be missing. `newer` says what happens to a certificate of a later application (`certificate_replacement_rules`).
     `granted` is what the result says besides the applicant's answers (`results.granted_fields`).
     `appointment` is the one for which a case is suspended. `on_paper` says that staff have seen what a step asks the
