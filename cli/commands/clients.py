@@ -101,7 +101,7 @@ def _require_not_empty(_context: click.Context, _option: click.Parameter, text: 
 @click.option("--name", help="The name that people read when they are asked to agree.")
 @click.option("--channel", type=Choice(CHANNELS), default="web", show_default=True)
 @click.option("--department", help="The department that the program works for.")
-@click.option("--hall", help="The hall whose whole county or city the program serves. Without it, it serves all.")
+@click.option("--hall", help="The hall whose city, county or township the program serves. Without it, it serves all.")
 @click.option("--organisation", help="The organisation outside government that the program works for.")
 @click.option("--until", type=_DATE, help="The last day (UTC) on which it gets tokens.")
 @_with_protocol_options
@@ -190,7 +190,7 @@ def _end_of(day: datetime) -> datetime:
 @client.command()
 @click.argument("client_id", metavar="ID")
 @click.option("--scope", required=True, help="What it may do besides, such as cases:work.")
-@click.option("--hall", help="The hall whose whole county or city the program serves.")
+@click.option("--hall", help="The hall whose city, county or township the program serves.")
 def grant(client_id: str, scope: str, hall: str | None) -> None:
     """Give the client ID more scopes, and print all that it has then."""
     warn_of_unlisted(halls=[hall])
