@@ -69,7 +69,12 @@ async def _ask_before_removing(page: Page, membership: str, posted: FormData) ->
     names = {each["id"]: each["name"] for each in company["members"]}
     if not review and member not in names:
         raise NotFound("company")
-    action = t("companies.remove-all" if review else "companies.leave" if is_own else "companies.remove")
+    if review:
+        title = action = t("companies.remove-all")
+    elif is_own:
+        title = action = t("companies.leave")
+    else:
+        title, action = t("companies.remove-title", name=names[member]), t("companies.remove")
     here = page.request.url.path
     ends = [t("companies.remove-ends"), t("companies.remove-stays")]
     warnings = []
@@ -77,7 +82,7 @@ async def _ask_before_removing(page: Page, membership: str, posted: FormData) ->
         warnings.append(ONLY_REPRESENTATIVE)
         ends.insert(0, t("companies.only-representative", name=company["name"]))
     question = Confirmation(
-        title=action if review or is_own else t("companies.remove-title", name=names[member]),
+        title=title,
         about=company["name"],
         ends=ends,
         button=action,
