@@ -24,6 +24,8 @@ class Handler:
     rule: Action
     details: Details
     note: str | None
+    next_decision: str | None
+    """The decision that follows an acceptance in the same transaction."""
 
     @staticmethod
     def is_offered(tx: Transaction, case: Case) -> bool:

@@ -91,7 +91,7 @@ def act_on_case(
         return {**case_view(case, tx.catalogue), **assignable_officers.assignment_for_system(case, tx.actor)}
     answers = _answers_with_rows(tx, item, case, form if rule.brings_form else None)
     procedure = conditional_steps.load_procedure(tx, item, case)
-    handler = HANDLERS.get(action, Handler)(tx, item, case, rule, parsed, text)
+    handler = HANDLERS.get(action, Handler)(tx, item, case, rule, parsed, text, next_decision)
     try:
         change = actions.act(
             case,
