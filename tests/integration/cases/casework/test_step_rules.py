@@ -190,9 +190,10 @@ def test_staff_fill_in_the_form_on_a_page_and_overwrite_nobody_unawares(office):
 def test_the_applicant_uploads_the_receipt_and_a_better_one_when_asked(office):
     office.go_to("pay")
     assert "/steps/pay" in office.page(office.citizen).text
-    assert office.page(office.citizen, "/steps/pay", data={"acting": ""}).status_code == 422
+    read = {"_version": office.read_case()["case"]["sequence"]}
+    assert office.page(office.citizen, "/steps/pay", data=read).status_code == 422
     assert office.page(office.citizen, "/steps/pay", files={"_files": ("paid.pdf", b"no PDF")}).status_code == 422
-    assert office.page(office.citizen, "/steps/pay", files={"_files": ("paid.pdf", PDF)}).status_code == 303
+    assert office.page(office.citizen, "/steps/pay", data=read, files={"_files": ("paid.pdf", PDF)}).status_code == 303
     assert office.upload(office.citizen, "pay").status_code == 409
     office.act("request_correction", office.eve)
     assert "/steps/pay" in office.page(office.citizen, "/correct").text

@@ -27,7 +27,7 @@ from tests.support.cases.served_case import FAILED, ServedCase
 from tests.support.checks.case_packages import open_package
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.gateway.fakes import make_gateway_client, web_session
-from tests.support.gateway.item_editing import ReplicaRpc
+from tests.support.gateway.item_editing import PageForm, ReplicaRpc
 
 OFFICER = Actor("otto", "web", roles=("officer",), department="civil-affairs")
 INSPECTION = {
@@ -315,7 +315,7 @@ def test_the_case_file_prints_a_failed_step_and_only_a_reason_that_was_written_f
     office.act("finish_step")
     office.act("approve", confirmed=["not-passed", "unverified"], confirmed_reason="局长打过招呼")
     office.act("reopen", replace(office.eve, roles=("officer", "supervisor")))
-    form = {"action": "approve", "_version": str(office.read_case()["case"]["sequence"])}
+    form = PageForm(office.page(office.dan).text, "acts").fields | {"action": "approve"}
     question = office.page(office.dan, "/actions", data=form).text
     assert "理由将写入案卷" in question
     assert question.count("<textarea") == 1

@@ -33,7 +33,7 @@ from tests.support.checks.sql_counter import counting
 from tests.support.factories.companies import new_credit_code
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.gateway.item_editing import HEADERS, staff_client
+from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 
 PAYS = {"result": {"name": "核定书", "form": "payment"}}
 ON = {"automatic": {}}
@@ -362,7 +362,9 @@ def test_the_page_shows_an_earlier_grant_and_asks_before_the_approval(city):
     page = pages.get(f"/cases/{second}").text
     assert all(text in page for text in ("曾获批准", "证件号码相同", f'href="/cases/{first}"'))
     asked = pages.post(
-        f"/cases/{second}/actions", data={"action": "accept_and_approve", "sequence": 1}, headers=HEADERS
+        f"/cases/{second}/actions",
+        data=PageForm(page, "acts").fields | {"action": "accept_and_approve"},
+        headers=HEADERS,
     )
     assert f"办件 {first} 已经向同一人" in asked.text
 
