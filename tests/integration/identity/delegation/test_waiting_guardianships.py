@@ -87,7 +87,7 @@ def hall(driver, clerk):  # noqa: F811
 
 @pytest.mark.attack("one clerk makes a stranger the guardian of an adult")
 def test_it_opens_nothing_before_the_second_clerk(hall):
-    guardian, ward, phone = hall.guardian.subject, hall.account(hall.adult), f"199{randbelow(10**8):08}"
+    guardian, ward, phone = hall.guardian.subject, hall.account(hall.adult), f"+86139{randbelow(10**8):08}"
     particulars = Particulars(phone=phone)
     hall.do(lambda tx: persons.save(tx.session, tx.keys.vault, guardian, particulars, tx.now))
     guardianship = hall.record_adult()

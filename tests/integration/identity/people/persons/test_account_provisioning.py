@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+from dataclasses import replace
 
 import pytest
 from sqlalchemy import text
@@ -41,7 +42,7 @@ def find_or_open(driver, *cards, method=PARTNER):
 
 def register_online(driver, number, name=NAME):
     """Register, and let the population register confirm the number. Return the account and the register's answer."""
-    account = driver.register()
+    account = replace(driver.register(), name=name)
     with driver.database.transaction() as session:
         session.execute(
             text("UPDATE accounts SET name = :name WHERE subject = :subject"),
