@@ -41,6 +41,7 @@ from services.cases.filing.drafts import (
 from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.changes import require_object, require_within_limits, split
 from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
+from services.cases.filing.drafts.row_files import require_ids_of_edited_rows
 from services.cases.filing.drafts.signed_prints import outdate_prints
 from services.cases.filing.drafts.views import draft_view, saved_view
 from services.cases.rules import validation
@@ -96,6 +97,7 @@ def save_draft(
     if is_strict and domain.has_unseen_changes(draft, known, save_id):
         raise DraftChanged(draft.id, draft.revision)
     merge = domain.merge(draft, values, known, channel=applicant.channel, at=tx.now, sources=filled, save=save_id)
+    require_ids_of_edited_rows(tx, offered, require_object(changes), draft, merge.draft)
     saved = prefills.record(draft, merge.draft, filled)
     saved = for_whom.follow_choice(tx, offered, draft, saved)
     saved = licence_prefill.follow_choice(tx, offered, draft, saved)

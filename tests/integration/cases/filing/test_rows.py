@@ -265,3 +265,22 @@ def test_the_id_numbers_of_rows_are_in_the_form_and_in_no_other_view_event_error
 def test_the_api_describes_every_key_of_documents_and_of_granted():
     for model, each in [(Granted, ITEM["result"]["granted"]), *((ItemDocument, each) for each in ITEM["documents"])]:
         assert model.model_validate(each).model_dump(by_alias=True, exclude_unset=True) == each
+
+
+def test_an_edited_row_without_its_id_is_refused_if_it_would_lose_its_files(cases_database):
+    founder = Founder(cases_database)
+    founder.upload(LI["id"])
+
+    def send(*rows):
+        return founder.do(save_draft, founder.draft, None, {"holders": list(rows)}, None)
+
+    def edit_without_id(row):
+        return row | {"id": None, "name": "赵新"}
+
+    with pytest.raises(InvalidInput) as refused:
+        send(edit_without_id(LI), WANG)
+    assert [(error["pointer"], error["rule"]) for error in refused.value.args[0]] == [
+        ("/form/holders/0/id", "required")
+    ]
+    send(LI, edit_without_id(WANG))
+    assert founder.files() == {(f"holder-id--{LI['id']}", f"{LI['id']}.pdf")}
