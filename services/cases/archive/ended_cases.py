@@ -10,7 +10,7 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.domain.case_record import EndedCase, EndedCases
-from chassis.domain.department_filter import department_values, in_department
+from chassis.domain.department_filter import Competence, department_values, in_department
 from chassis.domain.working_days import end_of, start_of
 from chassis.util.pagination import decode, encode
 from chassis.util.timestamps import time_view
@@ -20,6 +20,7 @@ from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.archive.access import require_archivist
 from services.cases.archive.history import ENDINGS
+from services.cases.catalogue import handovers
 from services.cases.core.authorization_sql import conflict_values, is_unrelated
 from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.transaction import Transaction
@@ -77,20 +78,23 @@ def list_ended_cases(
     last_day = _parse_day(ended_until, "/ended_until")
     if first_day and last_day and last_day < first_day:
         raise InvalidInput([Fault(pointer="/ended_until", rule="periodReversed", value=True)])
+    since = _parse_time(changed_since)
+    if since and _may_have_inherited(tx, since):
+        since = None
     values = {
         **department_values(tx.actor),
         **conflict_values(tx.actor),
         "area": area_of(tx.actor),
         "start": first_day and start_of(first_day),
         "end": last_day and end_of(last_day),
-        "since": _parse_time(changed_since),
+        "since": since,
         "after": decode(cursor, is_case_number) or "",
         "last": decode(last, is_case_number),
         "endings": list(ENDINGS),
         "ratings": _RATINGS,
         "most": MAX_CASES + 1,
     }
-    rows = tx.session.execute(text(_LIST.format(changed=_CHANGED if changed_since else "")), values).all()
+    rows = tx.session.execute(text(_LIST.format(changed=_CHANGED if since else "")), values).all()
     batch = _take_batch(rows)
     has_more = len(batch) < len(rows)
     if last and has_more:
@@ -104,6 +108,21 @@ def list_ended_cases(
         "next": end if has_more else None,
         "next_changed_since": time_view(tx.now - OVERLAP),
     }
+
+
+def _may_have_inherited(tx: Transaction, since: datetime) -> bool:
+    """Whether the department may have got cases in a reorganisation since then. A handover changes no case, so only a
+    full list has them."""
+    departments = Competence.of(tx.actor).codes
+    for period in handovers.load_history(tx.session).periods:
+        if period.handover.department not in departments:
+            continue
+        if period.since >= since and period.handover.department != tx.actor.department:
+            return True
+        # a handover that is undone brings the cases back
+        if period.until and period.until >= since:
+            return True
+    return False
 
 
 def _take_batch(rows: Sequence[Row[Any]]) -> Sequence[Row[Any]]:

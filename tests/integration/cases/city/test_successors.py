@@ -193,6 +193,28 @@ def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town)
     assert town.call("get_item", town.meals)["department"] == town.old
 
 
+def test_the_next_run_of_an_archive_has_the_cases_that_its_department_has_inherited(town):
+    def list_changed(department, since):
+        batch = town.call("list_ended_cases", None, None, since.isoformat(), actor=officer(department))
+        return {case["number"] for case in batch["items"]}
+
+    def read_clock():
+        return town.query("SELECT clock_timestamp() AS at")[0].at
+
+    meal = town.file_case(town.meals)
+    visit = town.file_case(town.visits)
+    for number in (meal, visit):
+        town.act(number, "not_accept", officer(town.old))
+    before_move = read_clock()
+    town.run("city", "move", town.meals, "--to", "社会事务局")
+    assert (list_changed(town.new, before_move), list_changed(town.old, before_move)) == ({meal}, set())
+
+    before_return = read_clock()
+    assert list_changed(town.new, before_return) == set()
+    town.run("city", "move", town.meals, "--to", "老龄事业局")
+    assert meal in list_changed(town.old, before_return)
+
+
 def test_a_service_moves_with_its_own_cases_by_command_or_by_list(town):
     meal = town.file_case(town.meals)
     visit = town.file_case(town.visits)
