@@ -33,8 +33,7 @@ CONVERTED_TWICE: Final = "units-converted-twice"
 UNASKED_OPERAND: Final = "operand-unasked"
 LEFT_OVER: Final = "units-left-over"
 UNIT_IN_TITLE: Final = "unit-in-title"
-CONVERTS_UNIT_IN_TITLE: Final = "converts-unit-in-title"
-_REFUSED: Final = (UNCONVERTED, OTHER_MEASURES, CONVERTS_UNIT_IN_TITLE)
+_REFUSED: Final = (UNCONVERTED, OTHER_MEASURES, UNIT_IN_TITLE)
 """The problems for which a new version is refused."""
 
 # Other words in brackets may be notes, as in 职工（男）, or count things that can be added, such as 台 and 套.
@@ -71,14 +70,12 @@ class FormulaProblem:
 def find_problems(description: Mapping[str, Any]) -> Iterator[FormulaProblem]:
     # a bundle has copies of its parts' formulas, which only the parts can correct
     copied = {name for part in description.get("parts", ()) for name in part["fields"].values()}
-    questions = list(walk_questions(description))
-    converted = [term for _, question, readable in questions for term in _list_converted(question, readable)]
-    for path, question, readable in questions:
+    for path, question, readable in walk_questions(description):
         if path.split(".")[3] in copied:
             continue
         if stated := _find_other_unit_in_title(question):
             error = item_error(description["code"], path, UNIT_IN_TITLE, stated=stated, unit=find_unit(question.schema))
-            yield FormulaProblem(CONVERTS_UNIT_IN_TITLE if question in converted else UNIT_IN_TITLE, question, error)
+            yield FormulaProblem(UNIT_IN_TITLE, question, error)
         if not question.computed:
             continue
         operation, operands = question.computed
@@ -189,13 +186,6 @@ def _find_other_unit_in_title(question: Question) -> str | None:
     if unit and found and split_unit(found[1].partition("/")[0]) != split_unit(unit.partition("/")[0]):
         return found[1]
     return None
-
-
-def _list_converted(question: Question, readable: Form) -> list[Question]:
-    """Return the questions whose units this formula relies on."""
-    if not question.computed or not question.schema.get(CONVERT_UNITS):
-        return []
-    return [question, *filter(None, map(readable.question, question.computed[1]))]
 
 
 def _constant_factors(operation: str, operands: list[str]) -> list[Decimal]:

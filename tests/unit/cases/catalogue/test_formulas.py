@@ -119,13 +119,11 @@ def test_whole_numbers_in_different_measures_are_not_added(operation, first, sec
         ("投入（万元以下不填）", {}, False),
     ],
 )
-def test_an_amount_whose_title_has_another_unit_is_reported_and_never_converted(title, keys, is_reported):
+def test_an_amount_whose_title_has_another_unit_is_refused(title, keys, is_reported):
     amount = {"title": title, "kind": "amount", **keys}
     expected = ["unit-in-title"] if is_reported else []
     alone = check(subsidy_source(a=amount))
-    assert (alone.errors, [warning.translations.key for warning in alone.warnings]) == ([], expected)
-    converted = check(subsidy_source(a=amount, c=number("元", product=["a", 0.1], convert_units=True)))
-    assert [error.translations.key for error in converted.errors] == expected
+    assert ([error.translations.key for error in alone.errors], alone.warnings) == (expected, [])
 
 
 @pytest.mark.parametrize(
