@@ -41,7 +41,8 @@ class Login:
 
 def logins(url: str) -> dict[str, Login]:
     """Return the demo's logins by their name. `url` is the base URL of their fakes."""
-    zheliban = {"app_id": APP_ID, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY, "are_addresses_checked": "true"}
+    zheliban = {"app_id": APP_ID, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
+    zheliban |= {"are_numbers_checked": "true", "are_addresses_checked": "true"}
     wecom = {"corp_id": CORP_ID, "agent_id": AGENT_ID, "secret": SECRET, "contacts_secret": CONTACTS_SECRET}
     return {
         ZHELIBAN: Login(

@@ -61,7 +61,7 @@ class ZhelibanOptions(Options):
     access_key: str = Field(description="the access key (AK) of the single sign-on component")
     secret_key: SecretStr = Field(description="its secret key (SK)")
     are_numbers_checked: bool = Field(
-        default=True, description="whether it sends names and ID numbers only of people whose identity it has checked"
+        default=False, description="whether it sends names and ID numbers only of people whose identity it has checked"
     )
     are_addresses_checked: bool = added(False, CHECKED_ADDRESSES)
     portal: HttpsUrl = Field(default="https://portal.zjzwfw.gov.cn", description="the address where people sign in")
@@ -76,7 +76,7 @@ class ZhelibanOptions(Options):
 
     @property
     def verifies_identity(self) -> bool:
-        return True
+        return self.are_numbers_checked
 
     @property
     def source(self) -> str:

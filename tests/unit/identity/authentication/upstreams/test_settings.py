@@ -28,3 +28,14 @@ def test_a_phone_number_counts_only_if_the_operator_trusts_it(kind, given, phone
     required = {name: "x" for name, field in KINDS[kind].options.model_fields.items() if field.is_required()}
     upstream = KINDS[kind].open(KINDS[kind].options(**required, **given), http, lambda: NOW)
     assert asyncio.run(upstream.person_of(SignIn("", "", "", ""), {"ticketId": "t", "ticket": "t"})).phone == phone
+
+
+def test_zheliban_verifies_nobody_unless_the_operator_trusts_its_numbers():
+    about = {"userId": "1", "userName": "王芳", "idType": "ID_CARD", "idNo": "11010519491231002X"}
+    response = {"success": True, "data": {"accessToken": "t", "personInfo": about}}
+    http = httpx2.AsyncClient(transport=httpx2.MockTransport(lambda _: httpx2.Response(200, json=response)))
+    for given in ({}, {"are_numbers_checked": True}):
+        options = KINDS["zheliban"].options(app_id="x", access_key="x", secret_key="x", **given)
+        upstream = KINDS["zheliban"].open(options, http, lambda: NOW)
+        person = asyncio.run(upstream.person_of(SignIn("", "", "", ""), {"ticketId": "t"}))
+        assert bool(person.document) is options.verifies_identity is bool(given)

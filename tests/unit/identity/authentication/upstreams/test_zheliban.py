@@ -47,6 +47,7 @@ class Province:
             "app_id": demo.APP_ID,
             "access_key": demo.ACCESS_KEY,
             "secret_key": SecretStr(demo.SECRET_KEY),
+            "are_numbers_checked": True,
             "are_addresses_checked": True,
         }
         self.http = httpx2.AsyncClient(transport=transport_of(self.answer))
