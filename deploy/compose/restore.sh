@@ -37,6 +37,17 @@ require_keys() {
 	[ -z "$missing" ] || fail ".env lacks keys that this backup needs:$missing. Nothing was changed. Take them from $copy"
 }
 
+# All checkouts on a machine share the volumes, so a practice run in a second one would replace the live data
+require_own_platform() {
+	for container in $(docker compose ps --all --quiet); do
+		started_in=$(docker inspect --format '{{index .Config.Labels "com.docker.compose.project.working_dir"}}' "$container") || continue
+		# a folder that is gone has been moved, perhaps to this place
+		if [ -d "$started_in" ] && [ "$(cd "$started_in" && pwd -P)" != "$(pwd -P)" ]; then
+			fail "this machine's platform was started in $started_in. Nothing was changed. Run the command there, or try the backup with --drill"
+		fi
+	done
+}
+
 check_small_files() {
 	findings=
 	: >"$scratch/changed"
@@ -234,6 +245,7 @@ if [ "$action" != drill ] && command -v flock >/dev/null; then
 	exec 9<deploy/compose/restore.sh
 	flock -n 9 || fail "another restore is running"
 fi
+[ "$action" = drill ] || require_own_platform
 database_steps=$(cat deploy/compose/restore-databases.sh)
 new_name=before-restore-$(date -u +%Y%m%dT%H%M%SZ)-$$
 scratch=$(mktemp -d)

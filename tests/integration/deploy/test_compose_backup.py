@@ -196,6 +196,14 @@ def test_an_older_backup_that_contains_its_keys_is_restored(composed, tmp_path) 
     assert (tmp_path / "is-restored").exists()
 
 
+@pytest.mark.parametrize("arguments", [["."], ["--undo", "before-restore-1"], ["--delete-previous"]])
+def test_a_second_checkout_cannot_replace_the_data_of_the_first(composed, tmp_path, arguments) -> None:
+    running = composed | {"CONTAINERS_LEFT": "0123abcd", "STARTED_IN": str(tmp_path)}
+    refused = script("restore.sh", arguments[0], running, *arguments[1:])
+    assert (refused.returncode, f"was started in {tmp_path}." in refused.stderr) == (1, True)
+    assert not (tmp_path / "asked").exists(), "nothing was stopped"
+
+
 def test_a_failed_backup_leaves_nothing_that_could_be_restored(composed, tmp_path) -> None:
     failed = back_up(tmp_path / "copy-1", composed | {"PGPASSWORD": "another"})
     assert failed.returncode == 1

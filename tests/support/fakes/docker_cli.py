@@ -64,11 +64,13 @@ match sys.argv[1:]:
     case ["compose", "up", "--wait", "postgres"]:
         (folder / "is-restored").touch()
         sys.exit(start_server())
+    case ["compose", "ps", "--all", "--quiet"]:
+        print(os.environ.get("CONTAINERS_LEFT", ""))
+    case ["inspect", "--format", _, _]:
+        print(os.environ.get("STARTED_IN", Path.cwd()))
     case docker_arguments:
         with (folder / "asked").open("a") as note:
             note.write(f"{shlex.join(docker_arguments)}\n")
-        if docker_arguments == ["compose", "ps", "--all", "--quiet"]:
-            print(os.environ.get("CONTAINERS_LEFT", ""))
         if docker_arguments == ["compose", "down"] and is_server_running():
             sys.exit(control_server("-m", "fast", "stop"))
         if docker_arguments == ["compose", "down"] and "CONTAINERS_LEFT" in os.environ:
