@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from functools import partial
 from urllib.parse import unquote, urlsplit
 
@@ -43,9 +44,23 @@ _RIGHTS = text(
             SELECT rolname FROM pg_roles
             WHERE pg_has_role(oid, 'MEMBER') AND rolname NOT IN (current_user, 'pg_database_owner')
             ORDER BY 1
+        ),
+        -- PostgreSQL logs a failed statement, and the failing row as a detail, which CSV and JSON logs always have
+        current_setting('log_min_messages') NOT IN ('log', 'fatal', 'panic') AND (
+            current_setting('log_min_error_statement') NOT IN ('log', 'fatal', 'panic')
+            OR current_setting('log_error_verbosity') <> 'terse'
+            OR current_setting('log_destination') ~ 'csvlog|jsonlog'
         )
     """
 )
+
+
+@dataclass(frozen=True, slots=True)
+class _Role:
+    administers: bool
+    other_databases: list[str]
+    member_of: list[str]
+    logs_values: bool
 
 
 def find(network: bytes | None = None) -> list[Finding]:
@@ -112,7 +127,8 @@ def _about_broker(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
 
 
 def about_roles() -> Iterator[Finding]:
-    """Yield a finding for each service's role in PostgreSQL: it needs its own database, and nothing else."""
+    """Yield a finding for each service's role in PostgreSQL: it needs its own database, and nothing else. Yield
+    another if its failed statements reach the server's log."""
     urls = {name: os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL") for name in topology.SERVICES}
     databases = {name: unquote(urlsplit(url).path.removeprefix("/")) for name, url in urls.items() if url}
     checks = {name: partial(_rights, name, sorted({*databases.values()} - {own})) for name, own in databases.items()}
@@ -124,21 +140,23 @@ def about_roles() -> Iterator[Finding]:
         if isinstance(found, Exception):
             yield Finding(State.UNSEEN, "role-unseen", {"service": service}, next="onehall doctor")
             continue
-        administers, others, roles = found
-        if administers:
+        if found.logs_values:
+            yield Finding(State.WRONG, "database-logs-values", {"service": service})
+        if found.administers:
             yield Finding(State.WRONG, "role-administers", {"service": service})
-        elif roles:
-            yield Finding(State.WRONG, "role-member", {"service": service, "roles": ", ".join(roles)})
-        elif others:
-            yield Finding(State.WRONG, "role-reads-others", {"service": service, "others": ", ".join(others)})
+        elif found.member_of:
+            yield Finding(State.WRONG, "role-member", {"service": service, "roles": ", ".join(found.member_of)})
+        elif found.other_databases:
+            yield Finding(
+                State.WRONG, "role-reads-others", {"service": service, "others": ", ".join(found.other_databases)}
+            )
         else:
             yield Finding(State.WELL, "role-well", {"service": service})
 
 
-def _rights(service: str, others: list[str]) -> tuple[bool, list[str], list[str]]:
+def _rights(service: str, others: list[str]) -> _Role:
     with Database(settings.database_url(service), pool_size=1).transaction() as session:
-        administers, open_to, roles = session.execute(_RIGHTS, {"others": others}).one()
-    return bool(administers), list(open_to), list(roles)
+        return _Role(*session.execute(_RIGHTS, {"others": others}).one())
 
 
 def about_ports() -> Iterator[Finding]:

@@ -67,3 +67,28 @@ def test_memberships_of_a_role_are_named(servers: Platform, monkeypatch: pytest.
             cursor.execute(f"DROP ROLE {group}")
     assert found.to_line().says == f"it is a member of the roles {group}, pg_read_all_data"
     assert found.values["service"] == "rating"
+
+
+@pytest.mark.parametrize(
+    ("settings", "is_logged"),
+    [
+        (["log_min_error_statement = error"], True),
+        (["log_error_verbosity = 'default'"], True),
+        (["log_error_verbosity = 'default'", "log_min_messages = log"], False),
+    ],
+)
+def test_a_server_that_logs_personal_data_is_named(
+    servers: Platform, monkeypatch: pytest.MonkeyPatch, settings: list[str], is_logged: bool
+) -> None:
+    monkeypatch.setenv("ONEHALL_RATING_DATABASE_URL", servers.environment["ONEHALL_RATING_DATABASE_URL"])
+    with closing(database.connect(servers.ports["database"], servers.secret["database"])) as connection:
+        connection.autocommit = True
+        cursor = connection.cursor()
+        try:
+            for setting in settings:
+                cursor.execute(f"ALTER ROLE rating SET {setting}")
+            codes = [finding.to_line().code for finding in hardening.about_roles()]
+        finally:
+            for setting in settings:
+                cursor.execute(f"ALTER ROLE rating RESET {setting.partition(' ')[0]}")
+    assert ("database-logs-values" in codes) is is_logged
