@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 import os
 import re
+import socket
+import ssl
 import subprocess
 import uuid
 from collections.abc import Iterator
@@ -35,7 +37,7 @@ SIGNING_SECRET = "whsec_" + "a" * 32
 QUEUE_READER = """
 import com.rabbitmq.client.*;
 import java.nio.charset.StandardCharsets;
-import javax.net.ssl.SSLContext;
+import javax.net.ssl.*;
 
 class QueueReader {
     public static void main(String[] args) throws Exception {
@@ -179,3 +181,35 @@ def test_rabbitmq_client_reads_a_queue_with_a_token(java, api, people, platform,
         numbers = {people.file().json()["number"] for _ in range(2)}
         with java.running("-cp", os.pathsep.join(map(str, JARS)), source, uri, subscription["queue"], token):
             wait_until("both arrived", lambda: numbers <= {json.loads(line)["subject"] for line in java.lines()})
+
+
+@pytest.mark.parametrize(("name", "first_bytes"), [("127.0.0.1", b"AMQP"), ("other.example", b"")])
+def test_rabbitmq_client_speaks_only_to_the_broker_that_it_has_named(name, first_bytes, webhook_ca, tmp_path):
+    require_installed("librabbitmq-client-java", *JARS)
+    javac = require_command("default-jdk-headless", "javac")
+    (example,) = re.findall(r"```java\n(.*?)```", GUIDE.read_text(), re.DOTALL)
+    (tmp_path / "QueueReader.java").write_text(QUEUE_READER.replace("EXAMPLE", example))
+    webhook_ca.cert_pem.write_to_path(tmp_path / "ca.pem")
+    trust = ["-importcert", "-noprompt", "-file", "ca.pem", "-keystore", "trusted", "-storepass", "changeit"]
+    subprocess.run([javac.with_name("keytool"), *trust], cwd=tmp_path, check=True)
+    tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    webhook_ca.issue_cert(name).configure_cert(tls)
+    command = [javac.with_name("java"), "-cp", os.pathsep.join(map(str, JARS))]
+    command += ["-Djavax.net.ssl.trustStore=trusted", "-Djavax.net.ssl.trustStorePassword=changeit", "QueueReader.java"]
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        server.settimeout(SLOW)
+        uri = f"amqps://127.0.0.1:{server.getsockname()[1]}"
+        process = subprocess.Popen([*command, uri, "queue", "token"], cwd=tmp_path)
+        try:
+            assert read_first_bytes(server, tls) == first_bytes
+        finally:
+            kill(process)
+
+
+def read_first_bytes(server: socket.socket, tls: ssl.SSLContext) -> bytes:
+    connection, _ = server.accept()
+    try:
+        with tls.wrap_socket(connection, server_side=True) as encrypted:
+            return encrypted.recv(4)
+    except (ssl.SSLError, ConnectionError):
+        return b""
