@@ -118,13 +118,18 @@ def _examine(network: bytes | None = None) -> Report:
         found += result if isinstance(result, list) else [Finding(State.UNSEEN, unseen)]
     found += upload_decoding.find()
     version = Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})
-    safety += hardening.about_processes(statuses if isinstance(statuses, list) else [])
-    for result in (first["roles"], first["ports"]):
-        if isinstance(result, list):
-            safety += result
-        else:
-            safety.append(Finding(State.UNSEEN, "weak-unseen", next="onehall doctor --hardening"))
+    safety += _about_safety(statuses, first["roles"], first["ports"])
     return Report([*root_causes.without_effects(found), version], safety)
+
+
+def _about_safety(statuses: object, *results: object) -> Iterator[Finding]:
+    """The health checks report the processes that do not respond, so they are left out here."""
+    yield from hardening.about_processes(statuses if isinstance(statuses, list) else [])
+    for result in results:
+        if isinstance(result, list):
+            yield from result
+        else:
+            yield Finding(State.UNSEEN, "weak-unseen", next="onehall doctor --hardening")
 
 
 def _verdict(health: Sequence[Line], safety: Sequence[Line], language: str) -> str:
