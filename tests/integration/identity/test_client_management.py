@@ -176,7 +176,7 @@ def test_a_form_that_is_sent_again_leaves_its_secret_working(driver, operator, s
         assert ask_for_token(driver, client, shown).status == 401
 
 
-def test_no_token_of_a_disabled_client_is_live_until_it_is_enabled(signed_in, operator):
+def test_no_token_of_a_disabled_client_is_live_and_its_own_ones_never_again(signed_in, operator):
     site, system = add(operator, "website"), add(operator)
     tokens = signed_in.tokens(site, scope="openid offline_access")
     own_token = ask_for_token(signed_in, system).json["access_token"]
@@ -193,7 +193,7 @@ def test_no_token_of_a_disabled_client_is_live_until_it_is_enabled(signed_in, op
     for change, works in (("disable_client", False), ("enable_client", True)):
         operator(change, site)
         operator(change, system)
-        assert what_works() == [works] * 4
+        assert what_works() == [works, works, False, works]
 
 
 def test_logout_notices_of_a_disabled_client_raise_no_alert(signed_in, operator):

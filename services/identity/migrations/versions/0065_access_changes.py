@@ -20,15 +20,18 @@ RECORD = """
 
 ACCOUNT_NARROWED = """
     NOT OLD.roles <@ NEW.roles OR NOT NEW.paused_roles <@ OLD.paused_roles OR NEW.assurance < OLD.assurance
-    OR (OLD.roles <> '{}'
-        AND (OLD.department, OLD.hall, OLD.region) IS DISTINCT FROM (NEW.department, NEW.hall, NEW.region))
+    OR (OLD.roles <> '{}' AND (
+        OLD.department IS DISTINCT FROM NEW.department OR OLD.hall IS DISTINCT FROM NEW.hall
+        OR OLD.region IS DISTINCT FROM NEW.region
+    ))
     OR (OLD.closed_at IS NULL AND NEW.closed_at IS NOT NULL)
     OR (OLD.disabled_at IS NULL AND NEW.disabled_at IS NOT NULL)
 """
 CLIENT_NARROWED = """
     (NEW.is_disabled AND NOT OLD.is_disabled) OR NOT OLD.scopes <@ NEW.scopes
-    OR (OLD.department, OLD.organisation, OLD.hall, OLD.ends_at, OLD.generation)
-        IS DISTINCT FROM (NEW.department, NEW.organisation, NEW.hall, NEW.ends_at, NEW.generation)
+    OR OLD.department IS DISTINCT FROM NEW.department OR OLD.organisation IS DISTINCT FROM NEW.organisation
+    OR OLD.hall IS DISTINCT FROM NEW.hall OR OLD.ends_at IS DISTINCT FROM NEW.ends_at
+    OR OLD.generation <> NEW.generation
 """
 WAS_IN_FORCE = "OLD.accepted_at IS NOT NULL AND OLD.ended_at IS NULL"
 REVOKED = "OLD.revoked_at IS NULL AND NEW.revoked_at IS NOT NULL"
