@@ -122,7 +122,7 @@ def test_staff_read_whose_cases_they_see(role, seen):
 
 
 def test_the_number_of_another_halls_case_shows_the_progress_and_how_to_open_it():
-    progress = CASE | {"tasks": [], "history": [], "department_name": None}
+    progress = CASE | {"tasks": [{"kind": "question", "due_on": None}], "history": [], "department_name": None}
     refused = NotPermitted("get_case_file", OTHER_HALL)
     responses = {"cases.get_case_file": refused, "cases.get_progress_by_number": progress}
     _, gateway = signed_in(responses, roles=["clerk"])
@@ -130,6 +130,7 @@ def test_the_number_of_another_halls_case_shows_the_progress_and_how_to_open_it(
     assert page.status_code == 200
     assert 'id="stands"' in page.text
     assert 'name="id_number"' in page.text
+    assert "Sign in to" not in page.text
 
 
 def test_citizens_have_no_such_page():
