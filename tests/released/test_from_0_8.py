@@ -94,7 +94,9 @@ def test_a_second_claim_for_the_same_death_is_warned_of(people: People, earlier:
     filed = people.file("citizen2", "funeral-benefit", form=form, for_whom={"relation": "deceased", "person": person})
     number = filed.raise_for_status().json()["number"]
     people.act("officer", number, "accept").raise_for_status()
-    response = people.send_action("officer", number, "approve")
+    draft = read(people, "officer", f"cases/{number}/result/draft")
+    result = {"digest": draft["digest"], "no_sum": True}
+    response = people.send_action("officer", number, "approve", result=result)
     assert response.status_code == 422
     assert f"granted-before:{earlier}" in response.text
 
