@@ -28,6 +28,10 @@ class AskedApproval:
         self.at = at
         self.details = {name: copy.deepcopy(value) for name, value in details.items() if value is not None}
         self.answered = []
+        self.supplies = set(driver.supplies)
+        if "confirmed" in self.details:
+            # the test names the warnings itself
+            self.supplies.discard("confirm")
 
     def send(self, call):
         """Repeat the call while its refusal has a fault that can be answered. One that comes again cannot."""
@@ -35,7 +39,7 @@ class AskedApproval:
             try:
                 return call(self.details or None)
             except InvalidInput as refusal:
-                faults = [fault for fault in refusal.faults if fault["rule"] in self.driver.supplies]
+                faults = [fault for fault in refusal.faults if fault["rule"] in self.supplies]
                 if not faults or any(fault in self.answered for fault in faults):
                     raise
             self.answered += faults
@@ -95,6 +99,8 @@ def _make_value(field):
         return _LAST_DAY
     if field.get("examples") and not field.get("x-unique"):
         return field["examples"][0]
+    if field["type"] == "array":
+        return field["items"]["enum"][:1]
     if "enum" in field:
         return field["enum"][0]
     if field.get("x-kind") == "amount":

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 from services.cases.documents.results import commands as results
 from services.cases.documents.results import queries
+from tests.support.cases.asked_approval import ROUTINE
 from tests.support.cases.driver import CLERK, SUPERVISOR, Driver
 from tests.support.cases.transactions import opened
 
@@ -19,6 +20,7 @@ class Holder(Driver):
 
     officer = SUPERVISOR
     versions = "*"
+    supplies = (*ROUTINE, "confirm")
 
     def accepted(self, day, **application):
         number = self.file(at=at(day), **application)
@@ -30,7 +32,7 @@ class Holder(Driver):
 
     def granted(self, day, **answers):
         number = self.accepted(day, **answers)
-        self.act_on_day(number, "approve", day)
+        self.act_on_day(number, "approve", day, newer="keep")
         return number
 
     def revoke(self, number, day, reason="error"):

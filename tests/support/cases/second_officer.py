@@ -9,6 +9,7 @@ from onehall.contracts.actors import Actor
 from services.cases.documents.results import commands as results
 from services.cases.documents.results import queries as result_queries
 from services.cases.documents.results.rate_limits import ResultKeys
+from tests.support.cases.asked_approval import ROUTINE
 from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.factories.encryption_keys import KEY
 
@@ -19,6 +20,7 @@ PERMIT = "residence-permit"
 class Department(Driver):
     """A department whose officers decide the cases of one citizen."""
 
+    supplies = (*ROUTINE, "confirm")
     now = LATER
     note = None
 

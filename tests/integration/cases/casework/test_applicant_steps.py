@@ -22,6 +22,7 @@ from services.cases.lists.my_cases import queries as overview
 from tests.support.cases.appointments import Visited
 from tests.support.cases.driver import NOW
 from tests.support.cases.second_officer import PERMIT
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import SHIPPED
 
 NAME = {"zh-Hans": "缴费", "zh-Hant": "繳費", "en": "Pay the fee"}
@@ -108,7 +109,7 @@ def test_the_lists_show_whose_turn_it_is(office):
     [entry] = office.do(at_counter.get_counter, actor=replace(office.citizen, act="carol", channel="hall"))
     assert waiting["step"] == entry["step"] == NAME
     running = office.file()
-    office.do(case_actions.act_on_case, running, "accept", actor=office.approver)
+    office.do(act_as_staff, running, "accept", actor=office.approver)
     office.do(case_actions.act_on_case, running, "finish_step")
     assert office.work().index(running) < office.work().index(office.number)
     assert {office.number, running} & set(office.work("waiting")) == {office.number}

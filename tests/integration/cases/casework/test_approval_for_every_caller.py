@@ -46,7 +46,10 @@ def edit(office, number, **edits):
 @pytest.mark.parametrize("sent", [{}, {"confirmed": []}, {"confirmed": ["all-warnings"]}], ids=str)
 def test_one_refusal_names_every_unconfirmed_warning(open_office, sent):
     office = open_office(assurance=1, result=PAYS | {"asks": AMOUNT})
-    office.citizen, office.account = replace(office.citizen, acr=1), {"name": "陈大山", "documents": []}
+    office.citizen, office.account = (
+        replace(office.citizen, acr=1),
+        {"name": "陈大山", "documents": [], "verification": None},
+    )
     granted = {"amount": "3000"}
     first = office.apply(office.item)
     assert list_faults(office, first, granted=granted, **sent) == ["unverified"]

@@ -223,7 +223,7 @@ def test_a_services_own_amount_is_compared_with_earlier_payments(office):
     for _ in range(2):
         # released clients meet no new warning, but their payments count
         paid = file(office, "own-amount")
-        office.approve_anyway(paid, program, confirmed=[], granted={"sum": "100"}, action="accept_and_approve")
+        office.approve_anyway(paid, program, granted={"sum": "100"}, action="accept_and_approve")
     office.become("陈小山")
     assert f"granted-before:{paid}" in approve(office, file(office, "own-amount", **father), granted={"sum": "100"})
 

@@ -63,7 +63,7 @@ def list_to_erase(driver, officer):
 
 def test_a_file_of_an_ended_case_is_erased_on_the_pages_and_leaves_a_gap(desk):
     number, file = desk.apply_with_card()
-    desk.act(number, "accept_and_approve")
+    desk.approve_anyway(number, action="accept_and_approve")
     issued = desk.printed(number)
     desk.sign_in(desk.officer)
     assert f"/cases/{number}/erasures" in desk.open(number).text
@@ -215,7 +215,7 @@ def test_a_text_leaves_history_notice_notes_and_search_and_the_case_goes_on(desk
     assert ERASED in desk.open(number).text
 
     desk.act(number, "correct", desk.citizen, note="已补交")
-    desk.act(number, "accept_and_approve")
+    desk.approve_anyway(number, action="accept_and_approve")
     export = desk.call("export_case", number, True, actor=desk.officer)
     assert "王五" not in json.dumps(export, ensure_ascii=False)
     assert [gap["place"]["kind"] for gap in export["record"]["erasures"]] == ["entry"]
@@ -325,4 +325,4 @@ def test_an_erased_document_and_photo_of_an_accepted_case_are_missing_again(case
         erase(driver, number, f"file.{file}")
     assert "identity-card" in driver.read_case(number)["documents"]["missing"]
     with pytest.raises(InvalidInput, match="photo"):
-        driver.act(number, "approve")
+        driver.given(supplies=()).act(number, "approve")

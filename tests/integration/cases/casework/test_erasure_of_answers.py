@@ -174,7 +174,7 @@ def test_what_shows_a_payment_cannot_be_erased(desk):
     number = desk.apply_with_stranger("aid", **paid)
     child = ("陈小山", new_id_number())
     say_for_whom(desk, number, "child", *child)
-    desk.act(number, "accept_and_approve")
+    desk.approve_anyway(number, action="accept_and_approve")
     revoke(desk, number)
     kept = {
         *paid.values(),

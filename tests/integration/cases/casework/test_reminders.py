@@ -126,7 +126,7 @@ def test_a_result_that_nobody_fetches_is_reminded_of_after_a_week(hall):
     fetched, number = hall.file(), hall.file()
     for each in (number, fetched):
         hall.act(each, "accept", CLERK)
-        hall.act(each, "approve")
+        hall.approve_anyway(each)
     hall.act(fetched, "deliver", CLERK, details={"way": "counter"})
     hall.pass_time(morning(date(2026, 3, 9)))
     assert hall.reminders_sent() == [("reminder.result-waiting", "-")]
@@ -135,7 +135,7 @@ def test_a_result_that_nobody_fetches_is_reminded_of_after_a_week(hall):
 def test_nobody_is_asked_to_fetch_a_result_that_was_revoked(hall):
     number = hall.file()
     hall.act(number, "accept", CLERK)
-    hall.act(number, "approve")
+    hall.approve_anyway(number)
     with opened(hall.database, actor=OFFICER, now=NOW) as tx:
         results.revoke_result(tx, number, REVOCATION_REASONS[0], "It was issued by mistake.")
     hall.pass_time(morning(date(2026, 3, 9)))
@@ -147,7 +147,7 @@ def test_an_expiring_certificate_gets_a_reminder_unless_it_was_revoked(hall, cas
     for each in (hall, other):
         each.number = each.file()
         each.act(each.number, "accept", CLERK)
-        each.act(each.number, "approve")
+        each.approve_anyway(each.number)
         each.act(each.number, "deliver", CLERK, details={"way": "counter"})
     until = hall.statuses(hall.number)[hall.number]["valid_until"]
     other.act(other.number, "reopen", SUPERVISOR, versions="*")

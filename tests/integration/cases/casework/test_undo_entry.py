@@ -34,7 +34,7 @@ def file_of(work, number, actor=OFFICER):  # noqa: F811
 def closed(work):  # noqa: F811
     number = work.file()
     work.act(number, "accept", CLERK)
-    work.act(number, "approve", OFFICER)
+    work.approve_anyway(number, OFFICER)
     return number
 
 

@@ -102,7 +102,7 @@ def test_its_licence_is_still_listed_verified_and_changed(office):
         assert office.call("get_verification", code)["status"] == "valid"
         change = office.apply("change", first, place="南街19号")
         office.open(change)
-        office.act(change, "accept_and_approve")
+        office.approve_anyway(change, action="accept_and_approve")
     assert office.rows(change)["经营地点"] == "南街19号"
 
 

@@ -74,7 +74,7 @@ class Office(CaseDriver):
         self.act("suspend", reason="inspection", appointment=visit)
         yield
         self.act("resume")
-        self.act("approve")
+        self.approve_anyway()
         self.act("deliver", way="post", tracking=self.word())
         request = self.work("ask_second_officer", "revoke", "error", self.word(), "*")["id"]
         yield

@@ -188,7 +188,7 @@ def test_an_officer_is_told_of_a_grant_that_came_after_the_page_was_read(city):
     assert city.approve(third) == []
     assert city.approve(second) == [f"granted-before:{third}"]
     # an API client that asks for no warnings approves as before
-    city.act(first, "accept_and_approve")
+    city.approve_anyway(first, action="accept_and_approve")
     assert city.approve(second, [f"granted-before:{third}"]) == [f"granted-before:{first}"]
     assert city.approve(second, [f"granted-before:{first}"]) == []
 
@@ -227,7 +227,7 @@ def test_another_department_learns_only_whom_to_ask_and_applicants_nothing(city)
     ours = stranger.file("aid", id_number=ann.number)
     office = {"number": theirs, "department": "agriculture", "region": "511603", "may_open": False}
     assert city.read_case(ours)["earlier_cases"]["items"] == [office]
-    assert city.approve(ours) == [f"earlier-case:{theirs}"]
+    assert city.approve(ours) == [f"earlier-case:{theirs}", "other-person"]
     assert city.read_case(ours, CLERK)["earlier_cases"] is None
     city.grant(ours)
     seen = json.dumps([city.read_case(ours, stranger.actor), city.history(ours, stranger.actor)])
@@ -342,7 +342,7 @@ def test_the_page_does_not_look_up_each_case_of_a_frequent_applicant(city, monke
     ann, find, loops = Person(city), store._FIND, []
     *granted, claim = [ann.file("frequent") for _ in range(20)]
     for number in granted:
-        city.act(number, "accept_and_approve")
+        city.approve_anyway(number, action="accept_and_approve")
     monkeypatch.setattr(queries, "MAX_RECENT", 2)
     monkeypatch.setattr(store, "_FIND", SimpleNamespace(execute=explain))
     assert city.read_case(claim)["earlier_cases"]["is_truncated"]

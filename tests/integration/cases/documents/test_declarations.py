@@ -53,7 +53,7 @@ class DeclarationDriver(Driver):
 
     def approve(self, number):
         self.act(number, "accept")
-        self.act(number, "approve")
+        self.approve_anyway(number)
         return number
 
     def check(self, number, outcome="confirmed", note=None, actor=OFFICER):
@@ -222,7 +222,7 @@ def test_nothing_is_checked_where_no_grant_rests_on_a_declaration(office):
     for number in numbers:
         with pytest.raises(ActionNotAllowed):
             office.check(number)
-    office.act(reopened, "approve")
+    office.approve_anyway(reopened)
     assert reopened in [each["number"] for each in office.to_check()]
 
 

@@ -397,10 +397,15 @@ def test_a_new_value_that_the_licence_would_not_state_is_a_warning(holder, code,
         holder.act(number, "accept_and_approve", confirmed=["unverified", "no-change"])
 
 
-@pytest.mark.parametrize("is_on_paper", [False, True])
 @pytest.mark.parametrize(
-    ("answers", "field"),
-    [({"place": "不变"}, "place"), ({"partner": "/"}, "partner"), ({"carts": [{"plate": "同上"}]}, "annex")],
+    ("is_on_paper", "answers", "field"),
+    [
+        (True, {"place": "不变"}, "place"),
+        (True, {"partner": "/"}, "partner"),
+        (True, {"carts": [{"plate": "同上"}]}, "annex"),
+        # the draft keeps the other values of a licence that is known
+        (False, {"carts": [{"plate": "同上"}]}, "annex"),
+    ],
 )
 def test_a_placeholder_that_a_changed_licence_would_state_is_a_warning(holder, is_on_paper, answers, field):
     number = holder.apply("stall-change", held_licence="paper" if is_on_paper else holder.issue(), **answers)

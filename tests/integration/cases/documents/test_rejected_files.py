@@ -118,7 +118,7 @@ def test_a_card_does_not_fall_back_on_the_rejected_photo(card):
     card.act(card.number, "accept")
     assert "photo" not in card.call("get_result_draft", card.number, actor=OFFICER)
     with pytest.raises(InvalidInput) as refused:
-        card.act(card.number, "approve")
+        card.given(supplies=()).act(card.number, "approve")
     assert [fault["rule"] for fault in refused.value.faults] == ["printed"]
     card.call("ask_for_photo", card.number, actor=OFFICER)
     new = card.add("photo")

@@ -170,7 +170,7 @@ def test_a_payment_warns_if_only_the_upload_says_whom_it_is_for(city):
     number = city.file_uploaded("funeral", replace(city.citizen, client="portal"), dead=None)
     with pytest.raises(InvalidInput, match="history-unknown"):
         city.act(number, "accept_and_approve", confirmed=["unverified"])
-    assert city.act(number, "accept_and_approve")["status"] == "closed"
+    assert city.approve_anyway(number, action="accept_and_approve")["status"] == "closed"
 
 
 def test_earlier_payments_are_unknown_once_one_was_made_on_an_upload(city):
@@ -183,16 +183,16 @@ def test_earlier_payments_are_unknown_once_one_was_made_on_an_upload(city):
 
     assert is_checked(second)
     was_first_checked = is_checked(first)
-    city.act(first, "accept_and_approve")
+    city.approve_anyway(first, action="accept_and_approve")
     with pytest.raises(InvalidInput, match="history-unknown"):
         city.act(second, "accept_and_approve", confirmed=["unverified"])
     assert (was_first_checked, is_checked(second)) == (False, False)
-    assert city.act(second, "accept_and_approve")["status"] == "closed"
+    assert city.approve_anyway(second, action="accept_and_approve")["status"] == "closed"
 
 
 def test_an_optional_number_on_an_upload_does_not_make_later_claims_unknown(city):
     relative = replace(city.citizen, subject=str(uuid.uuid4()), client="portal")
-    city.act(city.file_uploaded("wake", relative, reason=None, agent=None), "accept_and_approve")
+    city.approve_anyway(city.file_uploaded("wake", relative, reason=None, agent=None), action="accept_and_approve")
     assert city.read_case(city.file_confirmed("wake"), city.officer)["earlier_cases"]["is_complete"]
 
 
@@ -206,7 +206,7 @@ def test_an_optional_number_on_an_upload_does_not_make_later_claims_unknown(city
 )
 def test_an_optional_number_on_an_upload_counts_unless_a_required_one_was_typed(city, item, question, answers):
     relative = replace(city.citizen, subject=str(uuid.uuid4()), client="portal")
-    city.act(city.file_uploaded(item, relative, **answers, **{question: None}), "accept_and_approve")
+    city.approve_anyway(city.file_uploaded(item, relative, **answers, **{question: None}), action="accept_and_approve")
     later = city.file_confirmed(item, **{question: "110101189001010147"})
     assert not city.read_case(later, city.officer)["earlier_cases"]["is_complete"]
 
@@ -229,7 +229,7 @@ def test_an_approval_warns_of_an_optional_answer_that_only_the_upload_may_have(c
         city.act(number, "accept_and_approve", confirmed=["unverified"])
     again = city.read_case(number, city.officer)["again"]
     assert {thing.get("field") or thing["text"] for thing in again} == {"full_name", "employer", ACCOUNT_REQUEST}
-    assert city.act(number, "accept_and_approve")["status"] == "closed"
+    assert city.approve_anyway(number, action="accept_and_approve")["status"] == "closed"
 
 
 def test_an_answer_that_is_empty_online_or_that_no_result_needs_is_no_warning(city):

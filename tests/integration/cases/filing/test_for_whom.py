@@ -267,7 +267,7 @@ def test_a_correction_without_the_member_keeps_the_answer(city):
 def test_each_part_of_a_bundle_gets_what_it_would_ask(city):
     given = {"relation": "child", "account": PAYEE}
     joint = city.call("submit_joint_application", "restaurant", CHILD, options={"for_whom": given}, account=ACCOUNT)
-    city.act(joint["parts"][0]["number"], "accept_and_approve")
+    city.approve_anyway(joint["parts"][0]["number"], action="accept_and_approve")
     parts = city.call("get_joint_case", joint["number"])["parts"]
     assert [city.call("get_case", part["number"])["for_whom"] for part in parts] == [given, {"relation": "child"}]
 

@@ -25,9 +25,9 @@ from services.cases.filing.drafts.commands import save_draft
 from services.cases.filing.drafts.queries import get_draft, list_documents, list_drafts
 from services.cases.filing.drafts.renewal import renew_certificate
 from services.cases.lists.partner_case_status import list_missing
-from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item
 from tests.support.cases.draft_filing import submit_draft
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import SHIPPED, opened
 
 ITEM = company_item(counts_once=[{"answers": ["holders.name", "holders.capital"]}])
@@ -229,7 +229,7 @@ def test_duplicates_are_found_row_by_row_whatever_the_ids_and_positions(cases_da
 def test_a_renewal_copies_rows_with_their_files_and_the_export_has_both_forms(cases_database):
     founder = Founder(cases_database).file()
     founder.act("accept")
-    founder.given(supplies=EVERYTHING).act("approve", details={"granted": {"months": 1}}, versions="*")
+    founder.do(act_as_staff, founder.number, "approve", by=OFFICER, details={"granted": {"months": 1}}, versions="*")
     founder.now += timedelta(days=350)
     renewal = founder.do(renew_certificate, f"{founder.number}-1", None)
     draft = founder.do(get_draft, renewal["draft"])["draft"]
@@ -251,7 +251,9 @@ def test_the_id_numbers_of_rows_are_in_the_form_and_in_no_other_view_event_error
     shown += [
         refused.value.faults,
         founder.act("accept"),
-        founder.given(supplies=EVERYTHING).act("approve", details={"granted": {"months": 1}}, versions="*"),
+        founder.do(
+            act_as_staff, founder.number, "approve", by=OFFICER, details={"granted": {"months": 1}}, versions="*"
+        ),
     ]
     shown += [founder.do(case_file.get_history, founder.number), founder.do(get_result, founder.number, None)]
     events = founder.select("SELECT body FROM outbox WHERE strpos(body, :number) > 0")

@@ -74,7 +74,7 @@ def test_the_result_states_what_was_applied_for(office, form):
 
 
 @pytest.mark.parametrize("form", ["out-of-area-care", "disability-card"])
-def test_only_pages_need_the_additions(office, form):
+def test_programs_file_without_the_additions_but_approve_with_them(office, form):
     code = f"ready-{form}"
     office.confirm(code)
     with pytest.raises(InvalidInput, match=r"/form/(care_place|photo_way)"):
@@ -83,8 +83,8 @@ def test_only_pages_need_the_additions(office, form):
 
     of_family = {"licence_number": "B-1", "valid_until": "2099-12-31"} if form == "disability-card" else {}
     with pytest.raises(InvalidInput, match=r"/granted/valid_from|/documents/added-photo"):
-        office.approve(number, of_family)
-    approved = office.approve_anyway(number, API_OFFICER, granted=of_family, confirmed=[], action="accept_and_approve")
+        office.given(officer=API_OFFICER).approve(number, of_family)
+    approved = office.approve_anyway(number, API_OFFICER, granted=of_family, action="accept_and_approve")
     assert approved["decision"] == "approved"
 
 

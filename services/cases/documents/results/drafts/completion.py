@@ -58,6 +58,7 @@ def complete(tx: Transaction, basis: Basis, sent: Details, note: str | None) -> 
         edits = replace(edits, valid_until=None)
     elif "until" in basis.plan.granted_days and not is_named:
         edits = replace(edits, valid_until=reopened.find_last_day(tx, shown))
+        faults += _list_past_day(shown, edits, f"/granted/{basis.plan.granted_days['until']}")
     if edits.payment:
         payment = payment_consistency.add_missing_month(edits.payment, granted)
         faults += payment_consistency.list_contradictions(payment, granted)
@@ -113,13 +114,16 @@ def _list_entry_faults(tx: Transaction, shown: Draft, asked: AskedEntries, edits
     yield from _list_missing(asked, edits)
     if edits.payment and edits.payment.period != "once" and not edits.payment.first_month:
         yield make_fault("payment/first_month", "paymentStart")
-    if edits.valid_until:
-        today = shown.result.issued_on
-        earliest = max(today, shown.result.valid_from or today)
-        if edits.valid_until < earliest:
-            yield make_fault("valid_until", "formatMinimum", earliest.isoformat())
+    yield from _list_past_day(shown, edits, "/result/valid_until")
     if not edits.checked and review.needs_check(tx, shown, review.list_notes(tx, shown)):
         yield make_fault("checked", "draftChecked")
+
+
+def _list_past_day(shown: Draft, edits: Edits, pointer: str) -> Iterator[Fault]:
+    today = shown.result.issued_on
+    earliest = max(today, shown.result.valid_from or today)
+    if edits.valid_until and edits.valid_until < earliest:
+        yield Fault(pointer=pointer, rule="formatMinimum", value=earliest.isoformat())
 
 
 def _list_amount_faults(draft: Draft) -> Iterator[Fault]:

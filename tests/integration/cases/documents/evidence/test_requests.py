@@ -430,7 +430,7 @@ def test_evidence_from_a_revoked_certificate_is_flagged(hall):
     )
     officer = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
     hall.act(first, "accept", CLERK)
-    hall.act(first, "approve", officer)
+    hall.approve_anyway(first, officer)
     number = hall.file()
     hall.consent(number)
     assert hall.seen(number, HANDLER)["is_taken_back"] is False
@@ -459,7 +459,7 @@ def test_a_renewed_certificate_supersedes_the_previous_one_and_is_used(hall):
     for about in (own, {"id_number": with_check_digit("11010120200101001")}, own | {"current_address": "春熙路 99 号"}):
         cases.append(hall.file("residence-permit", form=example | about))
         hall.act(cases[-1], "accept", CLERK)
-        hall.act(cases[-1], "approve", officer)
+        hall.approve_anyway(cases[-1], officer)
     with hall.database.transaction() as session:
         found = [results.load_newest(session, RESULTS, each)[0] for each in cases]
     assert [(each.status, each.end_reason) for each in found] == [

@@ -254,7 +254,7 @@ def test_the_renewal_counts_for_a_licence_that_was_changed_meanwhile(hall):
     renewal = hall.on(DEADLINE).apply(licence)
     later = hall.on("2027-02-10")
     changed = later.apply(licence, "mine-change")
-    later.act(changed, "approve")
+    later.approve_anyway(changed)
     assert hall.state(changed) == "deemed"
     later.correct(renewal, changed)
     assert hall.state(changed) == "deemed"

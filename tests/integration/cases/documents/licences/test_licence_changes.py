@@ -176,8 +176,8 @@ def test_no_answer_puts_another_credit_code_on_a_companys_licence(company):
         ]
     )
     issued = company.file("issues")
-    company.act(issued, "accept_and_approve")
+    company.approve_anyway(issued, action="accept_and_approve")
     number = company.file("replaces", held_licence=f"{issued}-1", q1="91511602762974500G")
-    company.act(number, "accept_and_approve")
+    company.approve_anyway(number, action="accept_and_approve")
     ((_, content),) = company.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
     assert content.fields["credit_code"] == company.account["company"]["credit_code"]

@@ -257,7 +257,7 @@ def test_the_page_of_a_licence_and_its_reminder_lead_to_the_renewal(office):
         waiting = [has_open(session, office.citizen.subject, "pond-renew", f"{case}-1") for case in (licence, other)]
     assert waiting == [True, False]
     office.act(renewal, "accept")
-    office.act(renewal, "approve")
+    office.approve_anyway(renewal)
     assert office.do(get_result, renewal)["valid_until"] == "2028-03-01"
     assert office.states(renewal).items() >= (office.states(licence) | {"姓名": "李芳"}).items()
 
@@ -500,7 +500,7 @@ def test_a_result_on_paper_is_named_and_no_title_makes_a_number_public(
         office.account = ACCOUNT | {"company": company, "agent": ACCOUNT}
         answers = {"company_name": company["name"], "credit_code": company["credit_code"]}
     number = office.accepted("pond-paper", **answers)
-    office.act(number, "approve", granted={"licence_number": "养7", "q8": "E12345678"})
+    office.approve_anyway(number, granted={"licence_number": "养7", "q8": "E12345678"})
 
     ((printed, verified),) = office.documents(number)
     document = template_data(printed, CATALOGUES["zh-Hans"], "https://hall.example")

@@ -317,7 +317,7 @@ def test_the_holders_own_card_is_named_before_others_of_the_account(office):
     card = office.get("stall-card-issues")
     for _ in range(3):
         office.now += timedelta(days=1)
-        office.approve(office.apply("stall-card-issues", id_number=new_id_number()))
+        office.given(supplies=EVERYTHING).approve(office.apply("stall-card-issues", id_number=new_id_number()))
     assert office.warnings(office.apply("stall-card-issues"))[0] == f"holds-licence:{card}-1"
 
 
@@ -383,12 +383,8 @@ def test_a_case_on_paper_waits_until_the_holders_only_card_is_revoked(office, ef
 
 def test_the_applicants_own_card_does_not_hold_up_the_cancellation_of_anothers(office):
     office.get("stall-card-issues")
-    assert (
-        office.faults(
-            office.apply("stall-card-ends", id_number=new_id_number()), PROGRAM, granted={"ended_number": "残7"}
-        )
-        == []
-    )
+    case = office.apply("stall-card-ends", id_number=new_id_number())
+    assert office.faults(case, PROGRAM, granted={"ended_number": uuid.uuid4().hex}) == []
 
 
 def test_only_officers_of_the_card_read_it_and_that_is_logged(office):
@@ -426,7 +422,8 @@ def test_a_cancellation_on_paper_names_a_licence_that_is_not_valid_here(office):
     assert office.warnings(unnamed, ended_number="摊字2号") == [f"holds-licence:{held}-1"]
     named = office.apply("stall-ends", held_number="摊字2号")
     assert office.read_case(named)["granted_before"] == {"ended_number": "摊字2号"}
-    assert office.printed(office.approve(named))["所注销证照的编号"] == "摊字2号"
+    office.approve(named, granted={"ended_number": "摊字2号"}, confirmed=[f"holds-licence:{held}-1"])
+    assert office.printed(named)["所注销证照的编号"] == "摊字2号"
 
 
 def test_a_number_is_found_although_the_form_names_another_holder(office):

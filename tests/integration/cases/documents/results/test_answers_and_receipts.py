@@ -175,11 +175,13 @@ def test_only_a_counter_hands_out_an_answer_that_may_be_about_somebody_else(offi
     assert office.call("get_result", number, actor=at_counter(office.citizen, "id-number"))["may_concern_another"]
 
 
-def test_the_officer_says_on_the_page_whether_an_answer_concerns_somebody_else(office):
+def test_every_caller_says_whether_an_answer_concerns_somebody_else(office):
     number = office.apply("proof")
     assert translate("answer.note-readers") in office.open(number).text
     assert translate("rule.personOrNobody") in office.press(number, {"result.granted_line": SECRET}).text
-    assert office.approve(number, replace(office.officer, client="office-app"), granted_line=SECRET) == {}
+    assert office.approve(number, replace(office.officer, client="office-app"), granted_line=SECRET) == {
+        "/result/concerned/name": "personOrNobody"
+    }
 
 
 def test_each_situation_has_its_own_ending(office):

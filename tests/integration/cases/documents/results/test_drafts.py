@@ -349,8 +349,8 @@ def test_the_issued_rows_are_the_shown_rows_with_the_edits_whatever_the_titles(c
         typed = {f"result.values.{name}": value for name, value in edits.items()}
         response = office.press(number, typed | CHECKED)
         if asked := re.findall('name="_confirmed" value="([^"]+)"', response.text):
-            # the edits have undone the change, which the draft could not show
-            assert asked == ["no-change"]
+            # the officer has typed a word such as 不变, which the draft could not show
+            assert set(asked) <= {f"placeholder:{name}" for name in edits}
             response = office.press(number, typed | CHECKED | {"_confirmed": asked})
         assert response.status_code == 303
         issued = office.call("download_result", number, "zh-Hans")

@@ -114,7 +114,7 @@ def subsidies(cases_database):
 @pytest.mark.parametrize("details", [{"granted": {}}, {}], ids=["current client", "released client"])
 def test_a_payment_states_the_amount_that_follows_from_the_application(subsidies, details):
     number = subsidies.accepted(LICENCE, rate=12)
-    subsidies.act(number, "approve", **details)
+    subsidies.approve_anyway(number, **details)
     assert subsidies.read(number)["granted"] == {"pay": "960.00", "first": "480.00"}
 
 
@@ -122,7 +122,7 @@ def test_an_officer_enters_an_unknown_amount_within_its_limits(subsidies):
     number = subsidies.accepted(LICENCE)
     for amount, rule in ((None, "required"), ("20001", "maximum"), ("-1", "minimum"), ("many", "format")):
         assert subsidies.approval_errors(number, granted={"pay": amount}) == [("/granted/pay", rule)]
-    subsidies.act(number, "approve", granted={"pay": "¥1,000"})
+    subsidies.approve_anyway(number, granted={"pay": "¥1,000"})
     assert subsidies.read(number)["granted"] == {"pay": "1000.00", "first": "500.00"}
 
 
@@ -149,7 +149,7 @@ def test_no_amount_passes_an_unknown_limit_unnoticed(cases_database, limit):
     assert office.read(confirmed)["granted"] == {"pay": "800.00"}
     approval = office.do(get_history, confirmed, actor=OFFICER)["items"][-2]
     assert approval["details"] == {"unknown_limit": "confirmed"}
-    office.act(without_values, "approve")
+    office.approve_anyway(without_values)
     assert office.read(without_values)["granted"] == {}
 
 

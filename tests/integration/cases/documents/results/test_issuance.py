@@ -97,7 +97,7 @@ def test_reopening_revokes_the_certificate_and_a_new_decision_supersedes_it(offi
     office.act(number, "reopen", versions="*")
     assert office.rows(number) == [(1, "revoked", "reopened")]
     assert not office.held()
-    office.act(number, "approve")
+    office.approve_anyway(number)
     assert office.rows(number) == [(1, "superseded", "reopened"), (2, "valid", None)]
     [(result, _)] = office.held()
     assert result.document_number == f"{number}-2"
@@ -299,7 +299,7 @@ def test_a_result_names_the_department_that_decided(office):
     number = office.file()
     office.given(places=read_places()).act(number, "transfer", versions="*", details={"to": "market-regulation"})
     office.act(number, "accept", CLERK)
-    office.act(number, "approve", replace(OFFICER, subject="eve", department="market-regulation"))
+    office.approve_anyway(number, replace(OFFICER, subject="eve", department="market-regulation"))
     for found in (office.read(number), office.verify(office.read(number)["code"])):
         # the name in the item belongs to another department
         assert (found["department"], found["department_name"]["zh-Hans"]) == ("market-regulation", "市场监督管理局")
@@ -315,7 +315,7 @@ def issuer_read(office, number, places):
 def test_a_result_keeps_the_name_of_its_authority_when_the_directory_changes(office, is_of_previous_release):
     number = office.file()
     office.act(number, "accept", CLERK)
-    office.given(places=read_places()).act(number, "approve")
+    office.given(places=read_places()).approve_anyway(number)
     if is_of_previous_release:
         with office.database.transaction() as session:
             session.execute(text("UPDATE results SET issuer_name = NULL WHERE number = :number"), {"number": number})
@@ -401,7 +401,7 @@ def test_a_document_of_a_superseded_result_is_not_recorded_for_the_new_one(offic
     number = office.decide()
     before = office.newest(number)[0].id
     office.act(number, "reopen", versions="*")
-    office.act(number, "approve")
+    office.approve_anyway(number)
     with pytest.raises(ActionNotAllowed):
         office.record_download(number, office.citizen, "en", "a" * 64, made_of=before)
     read = office.read(number)
@@ -422,5 +422,5 @@ def test_a_revoked_result_stays_revoked_when_the_case_is_decided_again(office):
     number = office.decide()
     office.revoke(number, SUPERVISOR, "false-statement")
     office.act(number, "reopen", SUPERVISOR, at=NOW + timedelta(days=1), versions="*")
-    office.act(number, "approve", OFFICER, at=NOW + timedelta(days=90))
+    office.approve_anyway(number, OFFICER, at=NOW + timedelta(days=90))
     assert office.rows(number) == [(1, "revoked", "false-statement"), (2, "valid", None)]

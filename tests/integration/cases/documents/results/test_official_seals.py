@@ -2,6 +2,7 @@
 database is a real one, and the seal service is that of a local platform."""
 
 import asyncio
+import hashlib
 import io
 from concurrent.futures import ThreadPoolExecutor, wait
 from dataclasses import replace
@@ -27,6 +28,7 @@ from onehall.contracts.errors import ActionNotAllowed, NotFound, ServiceUnavaila
 from services.cases.core.second_officer.domain import UNDO_WINDOW
 from services.cases.core.store import load_form
 from services.cases.documents import seal_tasks
+from services.cases.documents.attachments.domain import printed_in
 from services.cases.documents.results import (
     abandoned_seals,
     official_seal_metrics,
@@ -44,6 +46,7 @@ from tests.support.cases.results import KEYS, ResultDriver
 from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import transaction
 from tests.support.checks.pdf_signatures import checked
+from tests.support.factories.sample_files import picture
 from tests.support.gateway.city import make_city, named
 from tests.support.servers.processes import SLOW
 
@@ -107,8 +110,21 @@ class SealDriver(ResultDriver):
         number = self.file(item, **answers)
         # accepted before the city had a seal service, so that the only seal is the result's
         self.act(number, "accept", CLERK)
+        self.hand_in_photo(number)
         self.within(act_as_staff, number, "approve", actor=OFFICER, note="because", versions="*")
         return number
+
+    def hand_in_photo(self, number):
+        """The worker prints the photo, so its bytes are in the store."""
+        if not printed_in(self.call("get_case_file", number)["item"]):
+            return
+        content = picture("JPEG")
+        digest = hashlib.sha256(content).hexdigest()
+        file = self.call("begin_attachment", {"number": number}, "photo", "me.jpg", len(content))["id"]
+        part = f"{0:012}-{0:016}"
+        self.store.write(file, part, content)
+        checked = {"media_type": "image/jpeg", "sha256": digest}
+        self.call("receive_part", file, 0, part, len(content), True, checked)
 
     async def handle_call(self, call):
         """Handle an RPC of the process, which makes it over HTTP."""

@@ -41,7 +41,7 @@ class Holder(Driver):
     def granted(self, item="residence-permit", **answers):
         number = self.file(item, **answers)
         self.act(number, "accept", CLERK)
-        self.act(number, "approve")
+        self.approve_anyway(number)
         return number
 
     def ask(self, query, *args, actor=None, at=IN_TIME, **more):
@@ -129,7 +129,7 @@ def test_a_permit_that_is_valid_again_can_be_renewed_again(holder):
     draft = holder.renew(number)["draft"]
     renewed = holder.file(at=IN_TIME, key=draft)
     holder.act(renewed, "accept", CLERK, at=IN_TIME)
-    holder.act(renewed, "approve", at=IN_TIME)
+    holder.approve_anyway(renewed, at=IN_TIME)
     supervisor = Actor(subject="mei", client="web", roles=("officer", "supervisor"), department="civil-affairs")
     holder.ask(revoke_result, renewed, "error", "because", actor=supervisor)
     again = holder.renew(number)

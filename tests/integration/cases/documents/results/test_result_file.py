@@ -81,7 +81,7 @@ def test_approval_issues_the_last_file_and_names_its_digest(desk):
     wrong = desk.upload(WRONG).json()
     right = desk.upload(RIGHT).json()
     assert desk.upload(b"no PDF").status_code == 422
-    desk.act("accept_and_approve")
+    desk.approve_anyway(action="accept_and_approve")
 
     assert (desk.upload(WRONG).status_code, desk.remove().status_code) == (409, 409)
     assert desk.client.request("DELETE", f"/api/v1/documents/{right['id']}", headers=bearer(**DAN)).status_code == 409
@@ -108,7 +108,7 @@ def test_applicant_sees_nothing_before_the_approval(desk):
 @pytest.mark.parametrize("how", ["revoke", "reopen"])
 def test_only_the_office_reads_the_file_of_a_revoked_result(desk, how):
     file = desk.upload(WRONG).json()
-    desk.act("accept_and_approve")
+    desk.approve_anyway(action="accept_and_approve")
     desk.do(desk.take_back, how, actor=SUPERVISOR)
 
     assert (desk.download().status_code, desk.get(file["id"]).status_code) == (409, 404)
@@ -117,14 +117,14 @@ def test_only_the_office_reads_the_file_of_a_revoked_result(desk, how):
 
 def test_second_approval_does_not_inherit_the_file(desk):
     desk.upload(WRONG).raise_for_status()
-    desk.act("accept_and_approve")
+    desk.approve_anyway(action="accept_and_approve")
     desk.do(desk.take_back, "reopen", actor=SUPERVISOR)
-    desk.act("accept_and_approve")
+    desk.approve_anyway(action="accept_and_approve")
     assert desk.download().status_code == 404
 
     desk.do(desk.take_back, "reopen", actor=SUPERVISOR)
     desk.upload(RIGHT).raise_for_status()
-    desk.act("accept_and_approve")
+    desk.approve_anyway(action="accept_and_approve")
     assert desk.download().content == RIGHT
 
 
@@ -148,13 +148,13 @@ def test_file_that_has_not_passed_its_check_stops_the_approval(desk):
     desk.scanner.is_down = True
     desk.upload(PDF + b"% " + EICAR).raise_for_status()
     with pytest.raises(InvalidInput, match="received"):
-        desk.act("accept_and_approve")
+        desk.approve_anyway(action="accept_and_approve")
 
     desk.scanner.is_down = False
     desk.now += timedelta(minutes=5)
     desk.work()
     with pytest.raises(InvalidInput, match="refused"):
-        desk.act("accept_and_approve")
+        desk.approve_anyway(action="accept_and_approve")
 
     assert desk.page()["case"]["status"] == "submitted"
     desk.remove().raise_for_status()
@@ -163,7 +163,7 @@ def test_file_that_has_not_passed_its_check_stops_the_approval(desk):
 
 def test_upload_that_ends_after_the_approval_is_refused(desk):
     begun = desk.call("begin_attachment", {"result": desk.number}, "", "late.pdf", 10, actor=OFFICER)
-    desk.act("accept_and_approve")
+    desk.approve_anyway(action="accept_and_approve")
     with pytest.raises(ActionNotAllowed):
         desk.call("receive_part", begun["id"], 0, f"{0:012}-{0:016}", 10, actor=OFFICER)
 

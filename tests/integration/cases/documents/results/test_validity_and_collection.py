@@ -149,7 +149,7 @@ def test_whoever_was_phoned_about_the_decision_is_phoned_again(cases_database):
 )
 def test_a_decision_promises_only_what_its_service_offers(cases_database, result, promise, is_collected):
     permit = Permit(cases_database, {"name": "犬证", **result})
-    permit.act("approve")
+    permit.approve_anyway()
     assert [part["lines"][0] for part in permit.printed()["parts"][1:]] == promise
     assert bool(permit.to_fetch()) == is_collected
     assert ("已经可以领取" in permit.page(permit.citizen).text) == is_collected
