@@ -30,6 +30,7 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.filing import application_checks, idempotency
 from services.cases.filing.application_payload import Application
+from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import CLERK, OFFICER, Driver
 from tests.support.cases.transactions import transaction
 
@@ -54,7 +55,7 @@ def submit(driver):
 
 @pytest.fixture
 def act(driver):
-    return driver.act
+    return driver.given(supplies=EVERYTHING).act
 
 
 @pytest.fixture

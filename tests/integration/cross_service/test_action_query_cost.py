@@ -20,6 +20,11 @@ from tests.support.rating.transactions import rating_transaction
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 ITEM = "residence-permit"
 ACCOUNT = {"name": "周小梅", "documents": [], "verification": None}
+ANSWERS = {
+    "accept": {"seen": ["identity-card", "ground-proof"]},
+    "request_correction": {"confirmed": ["nothing-listed"]},
+    "approve": {"confirmed": ["unverified"]},
+}
 
 
 class Counter(Driver):
@@ -56,7 +61,7 @@ def test_query_count_of_a_filing(counter, has_key, has_draft, query_count, trips
     [
         ((), CLERK, "accept", 9, 1),
         ((), OFFICER, "request_correction", 11, 1),
-        (("accept",), OFFICER, "approve", 22, 2),
+        (("accept",), OFFICER, "approve", 29, 2),
         (("accept",), OFFICER, "refuse", 15, 2),
     ],
 )
@@ -68,9 +73,8 @@ def test_query_count_of_a_staff_action(counter, before, actor, action, query_cou
     events_before = counter.events(number)
     # an officer who works here is written down once in a while
     counter.do(assignable_officers.remember, actor=actor)
-    answers = {"confirmed": ["unverified"]} if action == "approve" else {}
     with counting(counter.database) as statements:
-        counter.act(number, action, actor, note="The lease is missing.", **answers)
+        counter.act(number, action, actor, note="The lease is missing.", **ANSWERS.get(action, {}))
     assert (len(statements), counter.events(number) - events_before) == (query_count, events)
 
 

@@ -1,5 +1,7 @@
 """Staff who answer what `cases` asks before an action, for tests that are about something else."""
 
+from functools import partial
+
 from chassis.domain.confirmed_warnings import list_unconfirmed
 from onehall.contracts.action_warnings import DAY_OFF, NOTHING_LISTED, SAME_DAY, SAME_TIME
 from onehall.contracts.errors import InvalidInput
@@ -23,19 +25,19 @@ def send_as_staff(send, details=None):
     return send((details or {}) | answer)
 
 
-def act_as_staff(tx, number, action, *, details=None, **options):
+def act_as_staff(tx, number, action, *, details=None, command=act_or_decide, **options):
     """Do an action in an open transaction."""
     if action.endswith("approve"):
-        return _approve(tx, number, action, details or {}, options)
-    return send_as_staff(lambda sent: act_or_decide(tx, number, action, details=sent, **options), details)
+        return _approve(tx, number, action, details or {}, partial(command, **options))
+    return send_as_staff(lambda sent: command(tx, number, action, details=sent, **options), details)
 
 
-def _approve(tx, number, action, details, options):
+def _approve(tx, number, action, details, command):
     """The applicant hands in a missing photo. Unless the test passes `confirmed`, the officer confirms everything."""
 
     def send(sent):
         with tx.session.begin_nested():
-            return act_or_decide(tx, number, action, details=sent, **options)
+            return command(tx, number, action, details=sent)
 
     try:
         return send_as_staff(send, details or None)
@@ -48,7 +50,7 @@ def _approve(tx, number, action, details, options):
             details = details | {"confirmed": warnings}
         else:
             raise
-    return _approve(tx, number, action, details, options)
+    return _approve(tx, number, action, details, command)
 
 
 def _answer(error):

@@ -12,10 +12,11 @@ from onehall.contracts.actors import SYSTEM, Actor, Mandate
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import RatingChanged, RatingGiven, RectificationClosed, RectificationOpened
 from onehall.contracts.events.rectifications import HISTORY_OF
-from services.cases.casework import case_actions, case_file, rating_event_handler, rectification_event_handler
+from services.cases.casework import case_file, rating_event_handler, rectification_event_handler
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import transaction
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
@@ -69,7 +70,7 @@ def test_nobody_who_acts_for_the_applicant_reads_that_they_have_rated(cases_data
     delegate = replace(citizen, **who)
     about = (number, "elderly-card", "civil-affairs", "511602")
     for action in ("accept", "approve"):
-        call(partial(case_actions.act_on_case, versions="*"), number, action, actor=OFFICER)
+        call(partial(act_as_staff, versions="*"), number, action, actor=OFFICER)
     before = call(case_file.get_version, number, actor=delegate)
     for sequence, event in enumerate(
         (

@@ -575,7 +575,13 @@ def pay(city, number, person=None, **fields):
     result = {"digest": draft["digest"], "payment": {"amount": "100", "period": "once"}, "concerned": person or {}}
     try:
         with driver.transaction(SUPERVISOR) as tx:
-            act_as_staff(replace(tx, **fields), number, "accept_and_approve", details={"result": result}, versions="*")
+            act_as_staff(
+                replace(tx, **fields),
+                number,
+                "accept_and_approve",
+                details={"result": result, "confirmed": []},
+                versions="*",
+            )
     except InvalidInput as error:
         return [fault["value"] for fault in error.faults]
     return []

@@ -33,6 +33,7 @@ from services.cases.integrations.case_system_officials import commands as offici
 from services.cases.lists import worklist
 from services.cases.rules.workflow import roles
 from tests.support.cases.driver import CLERK, NOW, Driver
+from tests.support.cases.staff_actions import act_as_staff, send_as_staff
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_invoice_number
@@ -66,8 +67,12 @@ class OfficialDriver(Driver):
         return number
 
     def act(self, number, action, official=OUYANG, system=None, versions="*", at=NOW, **kwargs):
-        call = (officials.act_for_official, number, action, official)
-        return self.do(*call, actor=system or self.system, versions=versions, at=at, **kwargs)
+        command = partial(officials.act_for_official, official=official)
+        details = kwargs.pop("details", None)
+        do = partial(self.do, actor=system or self.system, versions=versions, at=at, **kwargs)
+        if action.endswith("approve"):
+            return do(act_as_staff, number, action, command=command, details=details)
+        return send_as_staff(lambda sent: do(command, number, action, details=sent), details)
 
     def history(self, number, reader=None):
         return super().history(number, reader or self.officer)

@@ -49,7 +49,8 @@ class Department:
         return f"{self.code}-{name}"
 
     def call(self, method, *arguments, **changes):
-        return self.replica.call(method, *arguments, actor=replace(self.supervisor, **changes))
+        options = {"versions": changes.pop("versions")} if "versions" in changes else {}
+        return self.replica.call(method, *arguments, actor=replace(self.supervisor, **changes), **options)
 
     def online(self):
         with self.database.transaction() as session:

@@ -51,7 +51,8 @@ class Parks:
     def call(self, who, method, *arguments, **changes):
         actor = Actor(who, "web", roles=ROLES.get(who, ()), department=self.department if who in ROLES else None, acr=2)
         self.replica.call("refresh_catalogue")
-        return self.replica.call(method, *arguments, actor=replace(actor, **changes))
+        options = {"versions": changes.pop("versions")} if "versions" in changes else {}
+        return self.replica.call(method, *arguments, actor=replace(actor, **changes), **options)
 
     def draft(self):
         return self.call("eve", "get_item_draft", self.code, False)

@@ -22,7 +22,7 @@ class Hall(CountedDepartment):
     def decide(self, *actions):
         number = self.file(NOW - timedelta(days=4))
         for action in ("accept", *actions):
-            read = [load_case(self.session, number).sequence] if action == "reopen" else None
+            read = [load_case(self.session, number).sequence]
             note = "because" if action in ("refuse", "reopen") else None
             act_as_staff(
                 transaction(self.session, self.handler(number), now=NOW), number, action, note=note, versions=read

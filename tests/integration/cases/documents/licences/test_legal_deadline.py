@@ -21,6 +21,7 @@ from services.cases.documents.results.issuance import RENEWAL
 from services.cases.documents.results.rate_limits import ResultKeys
 from tests.support.cases.city import make_settings
 from tests.support.cases.driver import Driver
+from tests.support.factories.id_numbers import new_id_number
 
 MINING = "cn-mining-licence"
 OPENS, DEADLINE, TOO_LATE, LAST_DAY, AFTER = "2026-12-01", "2027-01-30", "2027-01-31", "2027-03-01", "2027-03-02"
@@ -288,7 +289,8 @@ def test_staff_are_warned_once_before_the_last_day(hall):
 
 def test_only_an_expired_licence_of_a_family_costs_verifiers_a_statement(hall):
     plain = hall.given(catalogue=family(hall.department, is_confirmed=False))
-    licence = plain.issue()
+    licence = plain.on("2026-03-01").file("mine", id_number=new_id_number())
+    plain.on("2026-03-01").approve_anyway(licence, action="accept_and_approve")
     code = hall.call("get_result", licence)["code"]
 
     keys = ResultKeys(make_settings().cases_key.get_secret_value())

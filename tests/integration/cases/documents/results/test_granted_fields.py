@@ -14,7 +14,7 @@ from sqlalchemy import text
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.id_numbers import with_check_digit
-from services.cases.casework import case_file, one_step_decision
+from services.cases.casework import case_file
 from services.cases.casework.case_file import get_history
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
@@ -42,6 +42,7 @@ from services.cases.lists import queries as lists
 from tests.support.cases.company_item import company_item
 from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.cases.places import read_places
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.subsidy_item import subsidy_item, subsidy_source
 from tests.support.cases.transactions import SHIPPED, opened, transaction
 from tests.support.diagnostics import find_in
@@ -232,12 +233,10 @@ def test_a_decision_in_one_go_takes_what_is_granted(office):
     number = office.do(submission.submit_case, filing)["number"]
     decide = {"note": None, "details": {"granted": {}}}
     with pytest.raises(InvalidInput) as refused:
-        office.do(one_step_decision.decide_at_once, number, "accept_and_approve", actor=OFFICER, versions="*", **decide)
+        office.do(act_as_staff, number, "accept_and_approve", actor=OFFICER, versions="*", **decide)
     assert [error["pointer"] for error in refused.value.faults] == ["/granted/credit_code"]
     typed = {"granted": {"credit_code": CODE.lower()}}
-    office.do(
-        one_step_decision.decide_at_once, number, "accept_and_approve", actor=OFFICER, details=typed, versions="*"
-    )
+    office.do(act_as_staff, number, "accept_and_approve", actor=OFFICER, details=typed, versions="*")
     result = office.read(number)
     assert result["granted"] == {"credit_code": CODE}
     # everybody may know the number of a business, and nothing else of the result
