@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import OWN_CASE, InvalidInput, NotFound, NotPermitted
-from services.cases.casework import case_actions, case_file, one_step_decision
+from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import assignable_officers
 from services.cases.filing import application_checks, submission
@@ -164,7 +164,7 @@ def test_the_case_of_a_principal_counts_as_the_officers_own(cases_database, citi
         do(as_agent, case_actions.act_on_case, number, "correct")
     for action in ("accept", "accept_and_approve", "claim"):
         with pytest.raises(NotPermitted) as refused:
-            do(officer, one_step_decision.act_or_decide, number, action, versions="*")
+            do(officer, act_as_staff, number, action, versions="*")
         assert OWN_CASE in refused.value.args
     with pytest.raises(NotPermitted) as refused:
         do(officer, case_file.get_case_file, number, tells=True)
@@ -179,4 +179,4 @@ def test_the_case_of_a_principal_counts_as_the_officers_own(cases_database, citi
         do(OFFICER, case_actions.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
         assert do(officer, worklist.list_work, shown="mine", cursor=None, limit=None, name=None)["counts"]["mine"] == 0
     assert do(as_agent, case_file.get_case_file, number)["case"]["number"] == number
-    assert do(OFFICER, case_actions.act_on_case, number, "accept")["status"] == "accepted"
+    assert do(OFFICER, act_as_staff, number, "accept")["status"] == "accepted"

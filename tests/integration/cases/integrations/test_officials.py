@@ -444,9 +444,11 @@ def test_an_unknown_case_raises_not_found(office):
 
 
 def test_an_act_costs_three_statements_more(office):
+    seen = {"seen": ["identity", "photo"]}
+
     def accept(number, actor, command, *arguments, **more):
         with counting(office.database) as statements:
-            office.do(command, number, "accept", *arguments, actor=actor, **more)
+            office.do(command, number, "accept", *arguments, actor=actor, details=seen, **more)
         return len(statements)
 
     # names and the time of the last call are written once in a while

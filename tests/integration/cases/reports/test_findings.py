@@ -389,7 +389,7 @@ def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_da
         assert dict(map(tuple, session.execute(sums))) == {"photo.only-seen": 1, "photo.not-accepted": 0}
 
 
-@pytest.mark.parametrize(("was_damaged", "why"), [(False, "missing"), (True, "not-accepted")])
+@pytest.mark.parametrize(("was_damaged", "why"), [(False, "only-seen"), (True, "not-accepted")])
 def test_who_is_asked_for_the_photo_was_sent_back_for_a_document(office, was_damaged, why):
     for _ in range(10):
         number = office.file()

@@ -157,7 +157,8 @@ def test_an_event_keeps_its_department_and_key_and_names_who_was_responsible(cit
     assert json.loads(filed.body)["data"]["responsible"] == city.name
     assert (data["department"], data["responsible"], data["township"]) == (city.name, city.heir, EAST)
     assert accepted.routing_key.startswith(f"case.accepted.{city.name}.")
-    assert [entry.details for entry in case_store.load_history(transaction(city.session), number)] == [None, None]
+    filing, acceptance = case_store.load_history(transaction(city.session), number)
+    assert (filing.details, acceptance.details.keys()) == (None, {"seen"})
 
 
 @pytest.mark.parametrize(("item", "is_permitted"), [("", True), ("elderly-card", False)], ids=["merger", "service"])
@@ -397,14 +398,15 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         city.run("UPDATE history SET dropped = :position", position=city.position)
         city.file()
         city.publish()
-        city.approve(inherited, april)
+        city.act(inherited, "accept", april)
+        city.act(inherited, "refuse", april, "no")
         city.publish(april)
         city.run("UPDATE figures_counted SET position = :position", position=city.position)
         for month, event, count in (
             ("02", "submitted", 2),
             ("02", "refused", 1),
             ("03", "submitted", 1),
-            ("04", "approved", 1),
+            ("04", "refused", 1),
         ):
             city.run(
                 "INSERT INTO event_figures VALUES (:d, :month, '511602', 'elderly-card', 'app', :event, :count)",

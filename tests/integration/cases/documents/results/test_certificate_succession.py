@@ -91,7 +91,7 @@ def test_a_reopened_middle_permit_is_skipped_when_the_last_one_is_revoked(holder
     assert [number for number, _ in holder.valid(day)] == [last]
     holder.revoke(last, day)
     assert holder.valid(day) == [(first, ENDS)]
-    holder.act_on_day(middle, "approve", day + timedelta(days=1))
+    holder.act_on_day(middle, "approve", day + timedelta(days=1), newer="keep")
     assert [number for number, _ in holder.valid(day + timedelta(days=1))] == [middle]
 
 
@@ -99,7 +99,7 @@ def test_a_late_approval_of_an_older_application_does_not_replace_the_newer_perm
     older = holder.accepted(FIRST, current_address="四川省广安市广安区旧街1号")
     newer = holder.granted(FIRST + timedelta(days=3), current_address="四川省广安市广安区新街1号")
     day = FIRST + timedelta(days=9)
-    holder.act_on_day(older, "approve", day)
+    holder.act_on_day(older, "approve", day, newer="keep")
     assert holder.valid(day) == [(newer, ENDS + timedelta(days=3))], "the printed last day stays"
     with opened(holder.database, actor=holder.citizen, now=at(day, 5)) as tx, pytest.raises(ActionNotAllowed):
         results.download_result(tx, ResultKeys(KEY), older, "en", None)
@@ -244,7 +244,7 @@ def test_doctor_lists_the_certificates_that_an_officer_must_review(holder, monke
 
 def test_nobody_is_asked_to_collect_a_permit_that_does_not_count(holder):
     older, newer = holder.accepted(FIRST), holder.granted(FIRST + timedelta(days=3))
-    holder.act_on_day(older, "approve", FIRST + timedelta(days=9))
+    holder.act_on_day(older, "approve", FIRST + timedelta(days=9), newer="keep")
     with opened(holder.database, actor=Actor("notify", "notify", scopes=("contacts",))) as tx:
         statuses = progress.list_standing(tx, [older, newer])
     assert [bool(statuses[number]["delivery"]) for number in (older, newer)] == [False, True]

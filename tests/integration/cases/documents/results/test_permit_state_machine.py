@@ -19,6 +19,7 @@ from services.cases.documents.results import commands as results
 from services.cases.documents.results import succession_store
 from tests.support.cases.certificate_succession import Holder, at
 from tests.support.cases.driver import SUPERVISOR
+from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import SHIPPED, opened, transaction
 
 pytestmark = pytest.mark.slow
@@ -137,7 +138,7 @@ def possessions(tx, holder):
 
 def reopen_and_replace(tx, number):
     case_actions.act_on_case(tx, number, "reopen", note="because", versions="*")
-    case_actions.act_on_case(tx, number, "approve", versions="*", details={"newer": "replace"})
+    act_as_staff(tx, number, "approve", versions="*", details={"newer": "replace"})
 
 
 ATTEMPTS = (
