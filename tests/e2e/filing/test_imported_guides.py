@@ -104,8 +104,9 @@ def test_imported_service_goes_from_filing_to_rating(people, base):
 def test_officer_corrects_a_wrong_file_and_keeps_the_note(people, base):
     number = file_with_materials(people)
     url, note = f"/cases/{number}/actions", {"note": "Keep the loft clean."}
-    shown = people.sign_in("officer").get(f"/api/v1/cases/{number}/result/draft").raise_for_status().json()["notes"]
-    approval = note | {"action": "accept_and_approve", "_version": "1", "_notes": " ".join(shown)}
+    draft = people.sign_in("officer").get(f"/api/v1/cases/{number}/result/draft").raise_for_status().json()
+    shown = {"_version": "1", "_result": draft["digest"], "_notes": " ".join(draft["notes"])}
+    approval = note | shown | {"action": "accept_and_approve"}
     with browsing(base, "officer") as officer:
         refused = officer.post(url, data=approval, files={"result_file": ("empty.pdf", b"")})
         assert refused.status_code == 422
