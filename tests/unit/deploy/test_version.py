@@ -43,12 +43,16 @@ def test_files_that_cannot_read_the_version_have_the_current_one(file, pattern):
     assert re.findall(pattern, (ROOT / file).read_text()) == [VERSION]
 
 
+def list_releases():
+    return re.findall(r"^## ([\d.]+)$", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)
+
+
 def test_the_changelog_begins_with_the_current_release():
-    assert re.findall(r"^## (.+)", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)[0] == VERSION.removesuffix(".0")
+    assert list_releases()[0] == VERSION.removesuffix(".0")
 
 
 def test_the_previous_release_is_the_same_everywhere():
-    assert re.findall(r"^## (.+)", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)[1] == PREVIOUS
+    assert list_releases()[1] == PREVIOUS
     assert f"previous={PREVIOUS}\n" in (ROOT / "deploy/k8s/upgrade.sh").read_text()
     assert f"Only the previous release, {PREVIOUS}," in (ROOT / "docs/operate/install/upgrade.md").read_text()
     assert (ROOT / "tests/released" / PREVIOUS).is_dir()
