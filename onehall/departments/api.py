@@ -816,6 +816,8 @@ class Case(TypedDict):
     missing: NotRequired[list[StillMissing] | None]
     """for partners, in lists: what must still be handed in"""
     form: NotRequired[dict[str, Any] | None]
+    withheld: NotRequired[list[str] | None]
+    """after a sign-in with WeChat: the answers that are left out of `form`. A correction keeps them"""
     for_whom: NotRequired[ForWhom | None]
     """in the response to `GET /cases/{number}`, if the applicant has said it"""
     repeats: NotRequired[list[Repeat] | None]
