@@ -23,5 +23,5 @@ class MembershipObjects:
         invitation = {"person": PARTICULARS[PEOPLE["stranger"]].id_number, "role": "manager"}
         membership = citizen.post(f"{own}/invitations", json=invitation).raise_for_status().json()["id"]
         stranger.post(f"/api/v1/memberships/{membership}/accept").raise_for_status()
-        citizen.delete(own).raise_for_status()
+        citizen.delete(f"{own}?confirmed=only-representative").raise_for_status()
         return {"membership": membership}
