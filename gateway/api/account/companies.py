@@ -17,7 +17,7 @@ from gateway.api.account.company_schemas import (
 )
 from gateway.api.authentication import ActorOfKnownClient, Services
 from gateway.api.router_factory import make_router
-from gateway.api.schemas import Id
+from gateway.api.schemas import ONE_OR_MORE, Id
 from gateway.rpc.methods import identity
 
 router = make_router("mandates")
@@ -25,6 +25,7 @@ router = make_router("mandates")
 Confirmed = Annotated[
     list[str] | None,
     Query(max_length=10, description="the confirmed warnings. A representative who leaves gets `only-representative`"),
+    ONE_OR_MORE,
 ]
 
 
