@@ -138,8 +138,9 @@ def _compare(tx: Transaction, waiting: store.Waiting, read: Countersignature) ->
 
 
 def _countersign(tx: Transaction, mandate: Mandate, proof: Proof) -> None:
-    guardianships.put_in_force(tx, mandate)
+    # first, because a change to a mandate in force revokes its tokens
     store.countersign(tx.session, mandate.id, tx.actor.subject, proof)
+    guardianships.put_in_force(tx, mandate)
     guardianships.log_change(tx, mandate.principal)
     guardianships.publish(tx, GuardianshipCountersigned(str(mandate.agent)))
     if mandate.rests_since is not None:
