@@ -150,8 +150,7 @@ def test_no_amount_passes_an_unknown_limit_unnoticed(cases_database, limit):
     assert office.read(confirmed)["granted"] == {"pay": "800.00"}
     approval = office.do(get_history, confirmed, actor=OFFICER)["items"][-2]
     assert approval["details"] == {"unknown_limit": "confirmed"}
-    office.approve_anyway(without_values)
-    assert office.read(without_values)["granted"] == {}
+    assert ("/confirmed", "confirm") in office.approval_errors(without_values)
 
 
 @pytest.mark.parametrize(("limit", "answers"), [("aid", {"rate": 12}), ("half_refund", {}), ("refund", {})])
