@@ -32,6 +32,8 @@ class AskedApproval:
         if "confirmed" in self.details:
             # the test names the warnings itself
             self.supplies.discard("confirm")
+        if "confirmed_reason" in self.details:
+            self.supplies.discard("required")
 
     def send(self, call):
         """Repeat the call while its refusal has a fault that can be answered. One that comes again cannot."""

@@ -361,9 +361,10 @@ def test_the_page_shows_an_earlier_grant_and_asks_before_the_approval(city):
     pages = staff_client(city.replica, "civil-affairs")
     page = pages.get(f"/cases/{second}").text
     assert all(text in page for text in ("曾获批准", "证件号码相同", f'href="/cases/{first}"'))
+    ticks = {"result.no_sum": "true", "result.concerns_nobody": "true"}
     asked = pages.post(
         f"/cases/{second}/actions",
-        data=PageForm(page, "acts").fields | {"action": "accept_and_approve"},
+        data=PageForm(page, "acts").fields | ticks | {"action": "accept_and_approve"},
         headers=HEADERS,
     )
     assert f"办件 {first} 已经向同一人" in asked.text

@@ -44,6 +44,7 @@ CIVIL_AFFAIRS = "civil-affairs"
 REIMBURSEMENT = "medical-reimbursement"
 OUYANG = {"id": "8017", "name": "欧阳明"}
 SIMA = {"id": "8018", "name": "司马光"}
+SEEN = {"seen": ["identity", "photo"]}
 
 
 class OfficialDriver(Driver):
@@ -72,6 +73,9 @@ class OfficialDriver(Driver):
         do = partial(self.do, actor=system or self.system, versions=versions, at=at, **kwargs)
         if action.endswith("approve"):
             return do(act_as_staff, number, action, command=command, details=details)
+        if action == "accept" and "idempotency_key" in kwargs:
+            # a repeated request must be the same
+            details = details or SEEN
         return send_as_staff(lambda sent: do(command, number, action, details=sent), details)
 
     def history(self, number, reader=None):
@@ -355,9 +359,7 @@ def test_deadline_events_cause_no_version_conflict(office, is_by_system):
     if is_by_system:
         accepted = office.act(number, "accept", versions=[read], at=later)
     else:
-        accepted = office.do(
-            case_actions.act_on_case, number, "accept", actor=office.officer, versions=[read], at=later
-        )
+        accepted = office.do(act_as_staff, number, "accept", actor=office.officer, versions=[read], at=later)
     assert accepted["status"] == "accepted"
 
 
@@ -444,11 +446,9 @@ def test_an_unknown_case_raises_not_found(office):
 
 
 def test_an_act_costs_three_statements_more(office):
-    seen = {"seen": ["identity", "photo"]}
-
     def accept(number, actor, command, *arguments, **more):
         with counting(office.database) as statements:
-            office.do(command, number, "accept", *arguments, actor=actor, details=seen, **more)
+            office.do(command, number, "accept", *arguments, actor=actor, details=SEEN, **more)
         return len(statements)
 
     # names and the time of the last call are written once in a while

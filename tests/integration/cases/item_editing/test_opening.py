@@ -162,8 +162,8 @@ def test_a_service_is_only_as_online_as_its_guide(parks):
         parks.call("act_on_case", number, "approve", None, None, {"confirmed": []}, versions="*")["decision"]
         == "approved"
     )
-    # a released client sends no `confirmed`
-    assert parks.call("act_on_case", file("tree"), "accept_and_approve", versions="*")["decision"] == "approved"
+    with pytest.raises(InvalidInput, match="visitRecorded"):
+        parks.call("act_on_case", file("tree"), "accept_and_approve", versions="*")
 
 
 def test_the_command_opens_only_where_an_officer_works(parks, identity_database, tmp_path):

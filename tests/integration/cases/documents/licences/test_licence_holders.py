@@ -134,7 +134,7 @@ def test_an_employees_licence_is_found_by_their_number_after_the_member_has_rene
 def test_an_employer_is_not_warned_of_the_licences_of_other_employees(company):
     company.approve(company.apply("card", **WORKER))
     case = company.apply("card", full_name="赵小梅", id_number=new_id_number())
-    assert company.approve(case, confirmed=["unverified", "employee"])["named"] == "赵小梅"
+    assert company.approve(case, confirmed=["unverified", "employee:form"])["named"] == "赵小梅"
 
 
 def test_a_case_from_before_its_family_names_the_person(company):

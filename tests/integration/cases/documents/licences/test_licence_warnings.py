@@ -208,7 +208,8 @@ def test_an_expired_card_is_not_renewed_unseen_after_its_cancellation_on_paper(o
     card = office.get("stall-card-issues")
     renewal = office.given(now=NOW + timedelta(days=360)).apply("stall-card-renews", card)
     office.now += timedelta(days=370)
-    cancellation = office.approve(office.by_another_account().apply("stall-card-dead"))
+    cancellation = office.by_another_account().apply("stall-card-dead")
+    office.approve_anyway(cancellation, action="accept_and_approve")
     assert office.warnings(renewal) == [f"cancelled-before:{cancellation}"]
 
 
@@ -382,9 +383,10 @@ def test_a_case_on_paper_waits_until_the_holders_only_card_is_revoked(office, ef
 
 
 def test_the_applicants_own_card_does_not_hold_up_the_cancellation_of_anothers(office):
-    office.get("stall-card-issues")
+    own = office.get("stall-card-issues")
     case = office.apply("stall-card-ends", id_number=new_id_number())
-    assert office.faults(case, PROGRAM, granted={"ended_number": uuid.uuid4().hex}) == []
+    sent = {"granted": {"ended_number": uuid.uuid4().hex}, "confirmed": [f"holds-licence:{own}-1"]}
+    assert office.faults(case, PROGRAM, **sent) == []
 
 
 def test_only_officers_of_the_card_read_it_and_that_is_logged(office):

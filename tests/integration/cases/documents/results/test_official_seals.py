@@ -126,6 +126,13 @@ class SealDriver(ResultDriver):
         checked = {"media_type": "image/jpeg", "sha256": digest}
         self.call("receive_part", file, 0, part, len(content), True, checked)
 
+    def decide(self, at):
+        """Approve a case before the city had a seal service."""
+        number = self.file()
+        self.hand_in_photo(number)
+        self.approve_anyway(number, at=at, action="accept_and_approve")
+        return number
+
     async def handle_call(self, call):
         """Handle an RPC of the process, which makes it over HTTP."""
         if call.name in self.unreachable:
@@ -440,7 +447,8 @@ def test_an_erasure_removes_the_sealed_file_of_a_revoked_result(city, is_withdra
     assert len(city.service.withdrawn) == 1
     assert not city.within(lambda tx: withdrawn_seals.load_digests(tx.session, [seal.id]))
     assert seal.id in office.call("take_unwanted", actor=SYSTEM)
-    assert not office.call("export_case", number, False, actor=OFFICER)["record"]["files"]
+    files = office.call("export_case", number, False, actor=OFFICER)["record"]["files"]
+    assert [file["belongs_to"] for file in files] == ["photo"]
 
 
 def test_a_worker_that_was_held_up_does_not_remove_the_kept_file(city):
@@ -730,6 +738,7 @@ def test_the_case_file_has_both_forms_and_the_sealed_file_of_a_renewed_result(ci
     corrected = filed | {"current_address": "新街2号"}
     city.act(number, "correct", city.citizen, form=corrected)
     city.act(number, "accept")
+    city.hand_in_photo(number)
     city.within(act_as_staff, number, "approve", actor=OFFICER, versions="*")
     unsealed = archive.fetch(number)
     assert ("seal-awaited", f"{number}-1") in unsealed.gaps
