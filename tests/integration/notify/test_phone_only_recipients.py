@@ -89,6 +89,11 @@ def test_other_sms_notifications_ask_to_sign_in(post: SmsHarness) -> None:
         ("offer.made", "不用申請"),
         ("company.stated", "填寫了您的企業"),
         ("record.read-at-counter", "查詢了您的個人記錄"),
+        ("account.guardianship-waiting", "監護人登記有變動"),
+        ("account.guardianship-countersigned", "監護人登記有變動"),
+        ("account.guardian-added", "監護人登記有變動"),
+        ("account.co-guardian-added", "監護人登記有變動"),
+        ("account.guardianship-ended", "監護人登記有變動"),
         ("rating.reply-not-counted", "未計入評價"),
     ],
 )

@@ -177,3 +177,28 @@ def test_sql_and_the_rule_agree(province, hall_region):
                 in_sql = tx.session.scalar(text(f"SELECT {clerk_reach.IN_REACH} FROM {row}"), values)  # noqa: S608
                 made = SimpleNamespace(region=region, filed_hall=filed_hall)
                 assert bool(in_sql) == roles.is_in_reach(clerk, made), (region, filed_hall)
+
+
+def test_a_clerk_who_was_given_no_hall_needs_the_person_or_their_number(province):
+    number = province.file()
+    province.far = replace(province.far, hall=None)
+    assert province.listed(province.far) == []
+    assert province.listed(province.far, q=number) == []
+    assert province.found(["nobody"], number[-6:]) == []
+    assert not province.can_open(number)
+    assert province.call("get_progress_by_number", number, actor=province.far)["status"] == "submitted"
+    assert province.found([province.citizen.subject]) == [number]
+    assert province.can_open(number)
+
+
+def test_a_clerk_without_a_hall_who_is_also_an_officer_lists_the_departments_cases(province):
+    number = province.file()
+    both = replace(province.far, hall=None, roles=("clerk", "officer"), department="civil-affairs")
+    assert province.listed(both, q=number) == [number]
+    assert province.listed(replace(both, department="market-regulation"), q=number) == []
+
+
+def test_a_clerk_needs_no_hall_while_all_halls_are_in_one_region(province):
+    number = province.file()
+    province.places = replace(province.places, halls={LOCAL.hall: province.places.halls[LOCAL.hall]})
+    assert province.listed(replace(LOCAL, hall=None), q=number) == [number]

@@ -131,6 +131,14 @@ def test_the_number_of_another_halls_case_shows_the_progress_and_how_to_open_it(
     assert 'id="stands"' in page.text
     assert 'name="id_number"' in page.text
     assert "Sign in to" not in page.text
+    assert "To see more, sign in" not in page.text
+
+
+def test_a_clerks_empty_list_leads_to_the_search():
+    _, gateway = signed_in({"cases.list_cases": {"items": [], "next": None}}, roles=["clerk"])
+    page = gateway.get("/cases?lang=en")
+    assert "You have not applied" not in page.text
+    assert 'href="/work/person"' in page.text
 
 
 def test_citizens_have_no_such_page():
