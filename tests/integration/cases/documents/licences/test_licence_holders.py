@@ -109,9 +109,9 @@ def test_the_officer_confirms_that_the_member_is_the_holder(company):
     assert "member-as-holder" in company.list_warnings(company.apply("card"))
 
 
-def test_a_company_that_has_said_who_holds_the_licence_needs_no_confirmation(company):
+def test_a_company_that_has_said_who_holds_the_licence_has_only_the_drafts_note(company):
     number = say_for_whom(company, company.apply("card", id_number=new_id_number()), "employee")
-    assert company.approve(number, confirmed=[])["named"] == MEMBER["full_name"]
+    assert company.approve(number, confirmed=["employee:form"])["named"] == MEMBER["full_name"]
 
 
 def test_the_member_does_not_hold_the_licence_of_an_employee_who_is_named_beside_the_form(company):
