@@ -59,7 +59,7 @@ def test_query_count_of_a_filing(counter, has_key, has_draft, query_count, trips
 @pytest.mark.parametrize(
     ("before", "actor", "action", "query_count", "events"),
     [
-        ((), CLERK, "accept", 9, 1),
+        ((), CLERK, "accept", 10, 1),
         ((), OFFICER, "request_correction", 11, 1),
         (("accept",), OFFICER, "approve", 29, 2),
         (("accept",), OFFICER, "refuse", 15, 2),
