@@ -86,6 +86,9 @@ TEMPLATES = {
     "1000049": "您的回复未计入评价。评价请回复1至5中的一个数字，每件限一次；其他事项请登录本站或到大厅办理。",
     "1000050": "您的回覆未計入評價。評價請回覆1至5中的一個數字，每件限一次；其他事項請登入本站或到大廳辦理。",
     "1000051": "Your reply was not counted. Reply with a digit from 1 to 5, once for each application, or sign in.",
+    "1000052": "您或您监护的人的监护人登记有变动。请登录本站查看，或带身份证到大厅窗口核实。",
+    "1000053": "您或您監護的人的監護人登記有變動。請登入本站查看，或帶身份證到大廳窗口核實。",
+    "1000054": "The record of a guardian has changed, for you or somebody in your care. Sign in, or ask at a counter.",
 }
 FOR_CODES = ("1000001", "1000002", "1000003")
 ABROAD = {f"2{template[1:]}": text for template, text in TEMPLATES.items()}
@@ -111,6 +114,7 @@ SETTINGS = {
     "ONEHALL_SMS_OFFER_TEMPLATES": "zh-Hans=1000022,zh-Hant=1000023,en=1000024",
     "ONEHALL_SMS_COMPANY_TEMPLATES": "zh-Hans=1000025,zh-Hant=1000026,en=1000027",
     "ONEHALL_SMS_RECORD_TEMPLATES": "zh-Hans=1000046,zh-Hant=1000047,en=1000048",
+    "ONEHALL_SMS_GUARDIAN_TEMPLATES": "zh-Hans=1000052,zh-Hant=1000053,en=1000054",
     "ONEHALL_SMS_REPLY_TEMPLATES": "zh-Hans=1000049,zh-Hant=1000050,en=1000051",
     "ONEHALL_SMS_RECEIVED_TEMPLATES": "zh-Hans=1000028,zh-Hant=1000029,en=1000030",
     "ONEHALL_SMS_DECIDED_TEMPLATES": "zh-Hans=1000031,zh-Hant=1000032,en=1000033",
@@ -128,6 +132,7 @@ SETTINGS = {
     "ONEHALL_SMS_ABROAD_OFFER_TEMPLATES": "zh-Hans=2000022,zh-Hant=2000023,en=2000024",
     "ONEHALL_SMS_ABROAD_COMPANY_TEMPLATES": "zh-Hans=2000025,zh-Hant=2000026,en=2000027",
     "ONEHALL_SMS_ABROAD_RECORD_TEMPLATES": "zh-Hans=2000046,zh-Hant=2000047,en=2000048",
+    "ONEHALL_SMS_ABROAD_GUARDIAN_TEMPLATES": "zh-Hans=2000052,zh-Hant=2000053,en=2000054",
     "ONEHALL_SMS_ABROAD_REPLY_TEMPLATES": "zh-Hans=2000049,zh-Hant=2000050,en=2000051",
 }
 """The settings with which `notify` can send text messages through this provider and accept its reports of delivery."""

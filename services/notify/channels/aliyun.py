@@ -58,6 +58,7 @@ class AliyunSettings(ProcessSettings):
     aliyun_offer_templates: Templates = ""
     aliyun_company_templates: Templates = ""
     aliyun_record_templates: Templates = ""
+    aliyun_guardian_templates: Templates = ""
     aliyun_reply_templates: Templates = ""
     aliyun_received_templates: Templates = ""
     aliyun_decided_templates: Templates = ""
@@ -75,6 +76,7 @@ class AliyunSettings(ProcessSettings):
     aliyun_abroad_offer_templates: Templates = ""
     aliyun_abroad_company_templates: Templates = ""
     aliyun_abroad_record_templates: Templates = ""
+    aliyun_abroad_guardian_templates: Templates = ""
     aliyun_abroad_reply_templates: Templates = ""
     aliyun_a_minute: int | None = Field(
         default=None, ge=1, description="how many text messages Alibaba Cloud accepts in a minute"

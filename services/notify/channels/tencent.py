@@ -69,6 +69,7 @@ class TencentSettings(ProcessSettings):
     sms_offer_templates: Templates = ""
     sms_company_templates: Templates = ""
     sms_record_templates: Templates = ""
+    sms_guardian_templates: Templates = ""
     sms_reply_templates: Templates = ""
     sms_received_templates: Templates = ""
     sms_decided_templates: Templates = ""
@@ -80,6 +81,7 @@ class TencentSettings(ProcessSettings):
     sms_abroad_offer_templates: Templates = ""
     sms_abroad_company_templates: Templates = ""
     sms_abroad_record_templates: Templates = ""
+    sms_abroad_guardian_templates: Templates = ""
     sms_abroad_reply_templates: Templates = ""
     sms_abroad_news_templates: Templates = ""
     sms_a_minute: int | None = Field(

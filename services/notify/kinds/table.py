@@ -256,11 +256,16 @@ OF_ACCOUNTS: Final = _by_name(
          at_night=AtNight.URGENT),
     Kind("account.look-answered", ACTION, Audience.PERSON, pages.ACCESS_LOG, fields.LINK, Reference.NOTHING),
     Kind("account.renamed", ACTION, Audience.PERSON, pages.ACCOUNT, fields.LINK, Reference.NOTHING),
-    Kind("account.guardian-added", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
-    Kind("account.co-guardian-added", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
-    Kind("account.guardianship-waiting", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
-    Kind("account.guardianship-countersigned", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
-    Kind("account.guardianship-ended", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
+    Kind("account.guardian-added", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING,
+         sms_template="guardian"),
+    Kind("account.co-guardian-added", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING,
+         sms_template="guardian"),
+    Kind("account.guardianship-waiting", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING,
+         sms_template="guardian"),
+    Kind("account.guardianship-countersigned", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING,
+         sms_template="guardian"),
+    Kind("account.guardianship-ended", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING,
+         sms_template="guardian"),
 )
 
 OF_COMPANIES: Final = _by_name(

@@ -29,7 +29,7 @@ from tests.support.repository import ROOT
 TEMPLATES = [
     f"sms_{where}{kind}_templates"
     for where in ("", "abroad_")
-    for kind in ("news", "answer", "offer", "company", "record", "reply")
+    for kind in ("news", "answer", "offer", "company", "record", "guardian", "reply")
 ]
 LOCAL = {name: sms_provider.SETTINGS[f"ONEHALL_{name.upper()}"] for name in TEMPLATES}
 """The providers' templates for text messages that a local run uses if nothing is set."""
