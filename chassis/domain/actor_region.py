@@ -32,7 +32,11 @@ class RegionalService(Service):
         actor = self.caller
         if (actor.department or actor.has_role("clerk")) and self.places.successors:
             actor = replace(actor, successors=self.places.successors)
-        return actor if actor.hall is None else with_region(actor, self.places)
+        if actor.hall is not None:
+            return with_region(actor, self.places)
+        if actor.has_role("clerk") and self.places.has_halls_in_several_regions:
+            return replace(actor, lacks_hall=True)
+        return actor
 
 
 def with_region(actor: Actor, places: Places) -> Actor:

@@ -140,6 +140,10 @@ class Places:
         return office.reviewer if office else None
 
     @cached_property
+    def has_halls_in_several_regions(self) -> bool:
+        return len({hall.region for hall in self.halls.values()}) > 1
+
+    @cached_property
     def _offices(self) -> dict[str, dict[str, Office]]:
         found: dict[str, dict[str, Office]] = {}
         for office in self.offices:

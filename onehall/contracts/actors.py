@@ -52,7 +52,7 @@ STAFF_ROLES = ("clerk", "officer", "supervisor", "editor", "operator", "auditor"
 """The roles of staff. If an account has several, they are always in this order. Supervisors and editors are also
 officers."""
 COMPANY_PREFIX = "company:"
-_NOT_SENT = ("successors", "looked_up")
+_NOT_SENT = ("successors", "looked_up", "lacks_hall")
 
 
 def is_company(subject: str) -> bool:
@@ -124,6 +124,8 @@ class Actor:
     - `visitor`: the member or guardian who is at the counter while a clerk acts for their company or ward.
     - `successors`: who has inherited whose work. Like `region`, it comes from the services and not from the request.
     - `looked_up`: the numbers of other halls' cases that this clerk may open for now. It comes from `cases`.
+    - `lacks_hall`: this clerk was given no hall, although there are halls in several regions.
+      Like `region`, it comes from the services.
     - `leader_region`: the city or district whose report a leader reads. It comes from the token. Ask `is_leader` first.
     - `is_silent`: the person has signed in without typing anything, as inside WeChat. Anybody may hold their phone.
     """
@@ -149,6 +151,7 @@ class Actor:
     successors: Successors = field(default=NO_SUCCESSORS, repr=False)
     leader_region: str | None = None
     is_silent: bool = False
+    lacks_hall: bool = False
     looked_up: Container[str] = field(default=(), repr=False, compare=False)
 
     def __post_init__(self) -> None:

@@ -37,10 +37,10 @@ def is_served_at_hall(clerk: Actor, region: str) -> bool:
     """Whether the clerk's hall serves the cases that `region` decides, for all departments: those of its own region,
     and those of the city and the province above it, which it accepts and hands over.
 
-    A hall that is not in the directory serves none. Like an officer, a clerk without a hall works for all regions.
+    A hall that is not in the directory serves none. A clerk needs no hall while all halls are in one region.
     """
     if clerk.region is None:
-        return clerk.hall is None
+        return clerk.hall is None and not clerk.lacks_hall
     return is_within(region, clerk.region) or region[:_COUNTY] in list_enclosing(clerk.region)
 
 

@@ -95,7 +95,8 @@ def prune_lookups(session: Session, now: datetime) -> None:
 def bind_reach(reader: Actor) -> dict[str, str | list[str] | None]:
     """Return the parameters of this module's conditions."""
     return {
-        "clerk_hall": reader.hall if roles.is_clerk_of_hall(reader) else None,
+        # NULL would lift the limit, and no hall has an empty code
+        "clerk_hall": (reader.hall or "") if roles.is_clerk_of_hall(reader) else None,
         "clerk_area": regions.area_of(reader),
         "clerk_above": regions.list_enclosing(reader.region) if reader.region else [],
     }

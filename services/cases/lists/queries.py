@@ -139,9 +139,10 @@ def _visible_to(actor: Actor) -> dict[str, str]:
         if not (actor.department and actor.has_scope("cases")):
             raise NotPermitted("list_cases")
         return {"department": actor.department}
-    if actor.has_role(states.CLERK):
+    is_officer = actor.has_role(states.OFFICER)
+    if actor.has_role(states.CLERK) and not (is_officer and actor.lacks_hall):
         return {}
-    if actor.has_role(states.OFFICER):
+    if is_officer:
         return {"department": actor.department or ""}
     if not actor.subject:
         raise NotPermitted("list_cases")

@@ -178,7 +178,8 @@ def roles_of(actor: Actor, case: Case) -> tuple[str, ...]:
 
 
 def is_clerk_of_hall(actor: Actor) -> bool:
-    return actor.has_role(CLERK) and actor.hall is not None
+    """Return whether the actor is a clerk who browses only a hall's cases. One who lacks a hall browses none."""
+    return actor.has_role(CLERK) and (actor.hall is not None or actor.lacks_hall)
 
 
 def is_in_reach(clerk: Actor, case: Case) -> bool:

@@ -40,7 +40,7 @@ from services.cases.integrations.case_system_officials import commands as offici
 from services.cases.lists import person_search
 from services.cases.lists import queries as lists
 from tests.support.cases.company_item import company_item
-from tests.support.cases.driver import CLERK, NOW, Driver
+from tests.support.cases.driver import NOW, Driver
 from tests.support.cases.places import read_places
 from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.subsidy_item import subsidy_item, subsidy_source
@@ -52,6 +52,7 @@ from tests.support.factories.id_numbers import new_credit_code, new_invoice_numb
 OFFICER = Actor("eve", "web", roles=("officer",), department="market-regulation")
 REFUND, LICENCE = "medical-reimbursement", "sole-trader"
 CODE = "92511602MA6B12345X"
+CLERK = Actor("carol", "hall", "hall", roles=("clerk",), hall="civic-centre", region="511602")
 KEYS = ResultKeys(KEY)
 
 
