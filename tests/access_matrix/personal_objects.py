@@ -214,7 +214,7 @@ class PersonalObjects:
         return _json_of(self._owner.api.post(f"/api/v1/{path}", json=payload))
 
     def _act(self, number: str, action: str) -> dict[str, Any]:
-        if action == "approve":
+        if action == "approve" and self.document_code == DOCUMENT:
             hand_in_photo(self._owner.api, number)
         return _json_of(act_and_confirm(self._officer.api, number, action))
 

@@ -329,7 +329,7 @@ def test_a_note_is_added_once(office):
 def test_a_version_conflict_lists_the_changes_since(office):
     number = office.give()
     read = office.history(number)[-1]["sequence"]
-    office.do(act_as_staff, number, "accept", actor=CLERK)
+    office.do(act_as_staff, number, "accept", actor=CLERK, details=SEEN)
     with pytest.raises(CaseChanged) as refused:
         office.act(number, "finish_step", versions=[read])
     changed, version, changes = refused.value.args
