@@ -40,6 +40,11 @@ class Sheet:
     def is_rejected(self) -> bool:
         return self.file is not None and bool(self.file.get("is_rejected"))
 
+    @property
+    def is_refused(self) -> bool:
+        """Whether the file has failed its check, so that nobody can open it."""
+        return self.file is not None and self.file["status"] == "refused"
+
 
 @dataclass(frozen=True, slots=True)
 class Viewer:
@@ -89,8 +94,10 @@ def _list_files(document: dict[str, Any], requested_at: datetime | None, photo: 
         if number > 1:
             title = f"{title} ({number})"
         is_new = requested_at is not None and datetime.fromisoformat(file["created_at"]) > requested_at
-        sheets.append(Sheet(file["id"], title, document, file, is_corrected=is_new, is_printed=file["id"] == photo))
-    return sorted(sheets, key=lambda sheet: (sheet.is_rejected, not sheet.is_corrected))
+        is_corrected = is_new and file["status"] != "refused"
+        is_printed = file["id"] == photo
+        sheets.append(Sheet(file["id"], title, document, file, is_corrected=is_corrected, is_printed=is_printed))
+    return sorted(sheets, key=lambda sheet: (sheet.is_refused, sheet.is_rejected, not sheet.is_corrected))
 
 
 def add_views(document: dict[str, Any], correction: Correction | None) -> dict[str, Any]:

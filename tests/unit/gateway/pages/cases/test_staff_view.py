@@ -177,6 +177,16 @@ def test_what_a_correction_changed_comes_first_with_the_old_value() -> None:
     assert "张山</del>" in page.partition("oh-desk__answers")[2].partition("</dd>")[0]
 
 
+def test_a_file_that_failed_its_check_is_not_shown_as_the_correction() -> None:
+    file = corrected_case()
+    leases = file["documents"]["asked"][1]["files"]
+    leases.insert(1, leases[1] | {"id": "tiny", "status": "refused", "fault": "small-photo"})
+    _, gateway = staff(file=file)
+    page = gateway.get(PAGE, headers=ENGLISH).text
+    assert re.findall('<label for="sheet-(.*?)"', page) == ["lease-2", "lease-1", "tiny", "card-1"]
+    assert page.count(">Corrected<") == 1
+
+
 def test_a_decided_case_opens_with_the_corrected_file() -> None:
     decided = CASE | {"status": "closed", "decision": "approved"}
     rpc, gateway = staff(file=corrected_case() | {"case": decided, "actions": []})
