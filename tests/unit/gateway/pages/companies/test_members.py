@@ -27,6 +27,7 @@ def test_removing_asks_first(pressed: dict[str, str]) -> None:
     page = client.post(PAGE, data=pressed)
     assert page.status_code == 200
     assert 'name="sure"' in page.text
+    assert "权限将立即终止" in page.text
 
 
 @pytest.mark.parametrize(("member", "is_warned"), [("m-1", True), ("m-2", False)])
