@@ -39,9 +39,11 @@ async def show_form(
 ) -> Response:
     """Show the form. `text` is what somebody has searched for in vain: it is the beginning of their question."""
     _ = page.signed_in
-    if page.acts_for_person or (page.actor.mandate and page.actor.mandate.all_items):
+    if page.acts_for_person:
         # a message is the writer's own opinion or question, so nobody writes it for somebody else
         raise NotPermitted("write_message")
+    if page.actor.mandate and page.actor.mandate.all_items:
+        return page.render("feedback/not_for_company.html", 403, own_form=_own_form_url(kind, item))
     # the form contains the message's idempotency key, so that sending the form twice writes one message
     return await _show(
         page,
@@ -103,8 +105,7 @@ async def _show(
         status,
         headers=WITH_POSITION,
         shows_more=any(typed[name] or name in errors for name in more),
-        # without the case, which is the company's
-        own_form="/messages/new?" + urlencode({"kind": typed["kind"], "item": typed["item"]}),
+        own_form=_own_form_url(typed["kind"], typed["item"]),
         typed=typed,
         faults=errors,
         kinds=KINDS,
@@ -112,6 +113,11 @@ async def _show(
         accepted=ACCEPTED,
         departments=departments,
     )
+
+
+def _own_form_url(kind: str, item: str) -> str:
+    """Return where a company's member writes in their own name. It lacks the case, which is the company's."""
+    return "/messages/new?" + urlencode({"kind": kind, "item": item})
 
 
 async def departments_of(page: Page) -> list[tuple[str, str]]:

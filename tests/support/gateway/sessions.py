@@ -33,3 +33,11 @@ def acting(answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
     rpc, client = signed_in({"identity.get_acting": acting_for(), "cases.list_cases": EMPTY, **answers})
     client.cookies.set("onehall_acting", "m-1")
     return rpc, client
+
+
+def acting_for_company(answers: dict[str, Any], *items: str) -> tuple[FakeRpc, GatewayClient]:
+    """A member of 好味餐饮, who may apply for `items`, or without any for all services."""
+    limit = {"authorization_details": [{"type": "urn:onehall:mandate", "items": list(items)}]} if items else {}
+    token = make_token(sub="company:1", client_id="web", act={"sub": "sub-1"}, **limit)
+    member = {"access_token": token, "name": "好味餐饮", "item": None, "number": None}
+    return acting({"identity.get_acting": member} | answers)

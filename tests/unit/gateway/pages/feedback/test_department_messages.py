@@ -13,8 +13,8 @@ from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, TooManyA
 from services.rating.feedback_tickets.domain import MAX_TEXT
 from services.rating.messages import domain
 from tests.support.gateway.department_messages import FOUND, MESSAGE, OF_PARKS, OFFICERS, SEEN_BY_OFFICER, THREAD
-from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client, make_token
-from tests.support.gateway.sessions import acting, signed_in
+from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
+from tests.support.gateway.sessions import acting_for_company, signed_in
 
 NOTHING: dict[str, Any] = {"items": [], "next": None}
 WRITING = {"kind": "question", "text": "Where?"}
@@ -261,14 +261,8 @@ def test_the_list_says_why_a_message_about_a_record_has_no_text() -> None:
     assert "涉及个人记录" in gateway.get("/messages").raise_for_status().text
 
 
-def as_member(responses: dict[str, Any]) -> Any:
-    token = make_token(sub="company:1", client_id="web", act={"sub": "sub-1"})
-    member = {"access_token": token, "name": "好味餐饮", "item": None, "number": None}
-    return acting({"identity.get_acting": member, "cases.list_items": FOUND} | responses)
-
-
 def test_a_member_is_told_who_reads_the_companys_message_and_can_write_as_herself() -> None:
-    _, client = as_member({"rating.get_message": THREAD})
+    _, client = acting_for_company({"cases.list_items": FOUND, "rating.get_message": THREAD})
     form = client.get("/messages/new?kind=complaint").text
     assert "您正以好味餐饮的名义留言" in form
     assert "只有您" not in form + client.get(f"/messages/{THREAD['id']}").text
@@ -278,6 +272,15 @@ def test_a_member_is_told_who_reads_the_companys_message_and_can_write_as_hersel
 
 def test_a_message_begun_as_oneself_is_not_sent_for_a_company_chosen_in_another_tab() -> None:
     assert 'name="acting" value=""' in signed_in({"cases.list_items": FOUND})[1].get("/messages/new").text
-    rpc, client = as_member({"rating.write_message": MESSAGE})
+    rpc, client = acting_for_company({"cases.list_items": FOUND, "rating.write_message": MESSAGE})
     client.post("/messages/new", data=FORM | {"acting": ""})
     assert rpc.of("rating.write_message") == []
+
+
+def test_a_handler_of_named_services_is_offered_to_write_as_herself() -> None:
+    _, client = acting_for_company({"cases.list_items": FOUND}, "food")
+    page = client.get("/messages/new?kind=complaint")
+    assert page.status_code == 403
+    assert "以本人名义留言" in page.text
+    assert 'name="text"' not in page.text
+    assert 'action="/account/companies/stop?next=/messages/new%3Fkind%3Dcomplaint' in page.text
