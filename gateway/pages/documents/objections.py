@@ -86,6 +86,7 @@ async def _show(
         source=source_of(disputable["evidence"], page.translate),
         values=_format_values(disputable, page.translate),
         recipient=recipient,
+        is_for_company=page.actor.is_company,
         heading=await objector.write_heading(disputable) if recipient else "",
         ticked=ticked,
         note=note,
@@ -108,7 +109,9 @@ async def _send(page: Page, target: _Target) -> Response:
         if fault["pointer"] == "/note":
             return await _show(page, target, ticked, note, {"note": describe_error(fault, page.translate)})
         return await _show(page, target, ticked, note, {"fields": page.translate("objection.empty")})
-    return page.render("documents/objection_sent.html", target=target, objected=objected)
+    return page.render(
+        "documents/objection_sent.html", is_for_company=page.actor.is_company, target=target, objected=objected
+    )
 
 
 def _format_values(disputable: Disputable, translate: Catalogue) -> dict[str, str]:

@@ -8,7 +8,7 @@ import pytest
 
 from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.gateway.department_messages import FOUND
-from tests.support.gateway.sessions import acting, signed_in
+from tests.support.gateway.sessions import acting, acting_for_company, signed_in
 
 URL = "/cases/202701040000000417/evidence/marriage/objection"
 DATE = {"name": "married_on", "title": {"zh-Hans": "登记日期"}}
@@ -64,3 +64,11 @@ def test_a_refused_objection_keeps_its_note_and_sends_nothing() -> None:
     response = gateway.post(URL, data={"note": "错" * 501})
     assert (response.status_code, rpc.of("rating.write_message")) == (422, [])
     assert "错" * 501 in response.text
+
+
+def test_a_member_is_told_who_reads_the_companys_objection() -> None:
+    _, gateway = acting_for_company(make_answers() | {"identity.get_known_facts": {"company_name": "好味餐饮"}})
+    assert "经办人都能看到" in gateway.get(URL).text
+    receipt = gateway.post(URL, data={"fields": "married_on", "acting": "m-1"}).raise_for_status().text
+    assert "企业成员都能看到答复" in receipt
+    assert "只有您" not in receipt
