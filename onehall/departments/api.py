@@ -982,9 +982,9 @@ class CaseAction(TypedDict):
     tracking: NotRequired[str | None]
     """with `deliver` by post: the carrier's tracking number"""
     seen: NotRequired[list[str] | None]
-    """codes of documents whose originals staff have seen. An acceptance needs every document that is due, as a
-    file or in this list; with `correct` and `supply` at a counter, the documents that the counter has on
-    paper"""
+    """codes of documents whose originals staff have seen. An acceptance, and the approval of a reopened refusal,
+    need every document that is due, as a file or in this list; with `correct` and `supply` at a counter, the
+    documents that the counter has on paper"""
     newer: NotRequired[Literal["ask", "keep", "replace"] | None]
     """with `approve` and `accept_and_approve`, if the applicant has a valid certificate of a later application
     about the same matter: `keep` it, or `replace` it. Without this member, or with `ask`, nothing is approved

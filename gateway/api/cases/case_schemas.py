@@ -186,9 +186,9 @@ class CaseAction(Body):
     seen: list[Code] | None = Field(
         default=None,
         max_length=50,
-        description="codes of documents whose originals staff have seen. An acceptance needs every"
-        " document that is due, as a file or in this list; with `correct` and `supply` at a counter, the documents"
-        " that the counter has on paper",
+        description="codes of documents whose originals staff have seen. An acceptance, and the approval of a"
+        " reopened refusal, need every document that is due, as a file or in this list;"
+        " with `correct` and `supply` at a counter, the documents that the counter has on paper",
     )
     newer: Literal["ask", "keep", "replace"] | None = Field(
         default=None,

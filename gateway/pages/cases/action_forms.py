@@ -99,7 +99,7 @@ class ActionForm:
     def read_details(self, posted: FormData) -> dict[str, Any]:
         """Return what was posted for the action, without the note, as `cases` takes it. `cases` checks the values."""
         details = {name: value for name, value in self.read_fields(posted).items() if value}
-        if self.accepts and (seen := seen_in(posted)):
+        if (self.accepts or self.approves) and (seen := seen_in(posted)):
             details["seen"] = seen
         if self.approves:
             details |= (

@@ -325,6 +325,7 @@ async def _ask_whether_seen(page: Page, number: str, action: str, posted: FormDa
         number=number,
         button=NEXT if NEXT in posted else "action",
         action=action,
+        is_accepted=file["case"]["status"] == "accepted",
         kept=hidden_fields,
         unseen=[(code, names.get(code, code)) for code in unseen],
     )

@@ -15,6 +15,7 @@ from services.cases.core.joint_parts.store import load_parts
 from services.cases.core.remedies import add_remedy
 from services.cases.core.transaction import Transaction
 from services.cases.documents.declarations import verification
+from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import issuance, succession
 from services.cases.documents.results.collection import add_collection, end_with
 from services.cases.documents.results.composition import load_basis
@@ -49,6 +50,9 @@ class Approve(Handler):
         approval = fit_to_holder(tx, approval, found)
         succession.lock(tx, approval.plan, case)
         basis = load_basis(tx, found, approval)
+        if basis.follows_refusal:
+            # a case can be refused while documents are due, and it reopens as accepted
+            outstanding_requests.require_seen(tx, case, sent)
         if tx.automatic_grounds is None:
             self._draft = complete(tx, basis, sent, self.note)
         else:

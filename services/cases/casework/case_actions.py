@@ -84,6 +84,9 @@ def act_on_case(
         form = online_forms.keep_unknown_answers(item.form, store.load_form(tx, number), form)
     assignable_officers.remember(tx)
     rule = require_action(tx.actor, case, action)
+    if "missing" not in rule.details:
+        # this action asks the applicant for nothing, so the list must not excuse or release a document
+        parsed = replace(parsed, missing=())
     unread = applicant_version_conflicts.events_unread(tx, case, action, versions)
     if (text is None and rule.is_repeated(case, tx.actor)) or _is_done(tx, item, case, rule, form, unread):
         # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us

@@ -296,7 +296,7 @@ def file_of(
     file["may_request_account"] = Missing(text=ACCOUNT_REQUEST) in named
     if "request_correction" in actions and case.asked_at:
         file["again"] = _requestable_again(checklist, requested_rows.remaining(named, item.form, form))
-    if "accept" in actions or "accept_provisionally" in actions:
+    if "accept" in actions or "accept_provisionally" in actions or (case.reopened_at and "approve" in actions):
         file["unseen"] = checklist.unseen
     if checklist.visit is Visit.DUE:
         file["to_bring"] = [line.code for line in checklist.lines if line.bring is Bring.BRING]

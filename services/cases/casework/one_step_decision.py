@@ -116,10 +116,9 @@ def decide_at_once(
     require_version(case, one_step_decision_path.DECISIONS[name], versions)
     if not steps:
         raise _refusal(tx, case, name, parts, procedure)
-    if "accept" in steps:
-        act_on_case(
-            tx, number, "accept", details=details, versions=ANY_VERSION, next_decision=ACTIONS[steps[-1]].decision
-        )
+    if "accept" not in steps:
+        return act_on_case(tx, number, steps[-1], note=note, details=details, versions=ANY_VERSION)
+    act_on_case(tx, number, "accept", details=details, versions=ANY_VERSION, next_decision=ACTIONS[steps[-1]].decision)
     given = details if isinstance(details, dict) else {}
     of_decision = {name: given[name] for name in _OF_DECISION if given.get(name) is not None}
     return act_on_case(tx, number, steps[-1], note=note, details=of_decision or None, versions=ANY_VERSION)

@@ -128,6 +128,11 @@ def refused(desk: Desk) -> None:
     desk.act("accept_and_refuse", note=REASON)
 
 
+def reopened(desk: Desk) -> None:
+    refused(desk)
+    desk.act("reopen", note=REASON)
+
+
 @dataclass(frozen=True)
 class Gap:
     """An action that lacks something, with the `verdict` of `cases`.
@@ -161,6 +166,7 @@ def list_reason_gaps(action: str, prepare: Callable[[Desk], None]) -> list[Gap]:
 GAPS = [
     Gap("accept", ["/seen/lease original"], item=WITH_LEASE),
     Gap("accept_and_approve", ["/seen/lease original"], item=WITH_LEASE),
+    Gap("approve", ["/seen/lease original"], reopened, WITH_LEASE),
     Gap("accept_and_approve", ["/granted/chip required"], item=WITH_NUMBER),
     Gap("approve", ["/granted/chip required"], accepted, WITH_NUMBER),
     Gap("approve", ["/confirmed not-passed"], not_passed, WITH_RECORD),
@@ -241,6 +247,33 @@ def test_a_refusal_needs_no_original_of_a_missing_document(cases_database, send)
     desk = Desk(cases_database, **WITH_LEASE)
     send(desk, Gap("accept_and_refuse", [], api={"note": REASON}, reason=REASON), desk.read_version())
     assert desk.read_case()["case"]["decision"] == "refused"
+
+
+@pytest.mark.parametrize("action", ["accept", "accept_and_approve"])
+def test_only_a_provisional_acceptance_lets_a_document_follow(cases_database, action):
+    desk = Desk(cases_database, **WITH_LEASE)
+    desk.send({"action": action, "missing": [{"document": "lease"}]}, desk.read_version())
+    assert desk.verdict == ["/seen/lease original"]
+
+
+def test_the_page_asks_for_the_originals_of_a_reopened_refusal(cases_database):
+    desk = Desk(cases_database, **WITH_LEASE)
+    reopened(desk)
+    page = desk.submit(desk.open_form(), {"action": "approve", "_confirmed": "history-unknown"})
+    assert "场地租赁合同" in page.text
+    assert "已查看原件，办结" in page.text
+    desk.submit(next(form for form in page.forms if "seen" in form.values), {"action": "approve"})
+    file = desk.read_case()
+    assert (file["case"]["decision"], file["documents"]["seen"]) == ("approved", ["lease"])
+
+
+@pytest.mark.parametrize("action", ["approve", "accept_and_approve"])
+def test_a_program_names_the_originals_of_a_reopened_refusal(cases_database, action):
+    desk = Desk(cases_database, **WITH_LEASE)
+    reopened(desk)
+    desk.send({"action": action, "seen": ["lease"], "confirmed": ["history-unknown"]}, desk.read_version())
+    file = desk.read_case()
+    assert (file["case"]["decision"], file["documents"]["seen"]) == ("approved", ["lease"])
 
 
 def test_the_page_that_names_a_warning_confirms_it_with_one_press(cases_database):

@@ -132,7 +132,7 @@ def _document_errors(session: Session, number: str, lacking: Sequence[str]) -> l
 
 
 def require_seen(tx: Transaction, case: Case, details: Details) -> None:
-    """Check that staff who accept a case have not forgotten any document without a file.
+    """Check that staff who accept a case, or approve a refused one, have not forgotten any document without a file.
 
     Each such document must be in `details.seen`, or in `details.missing` if it follows later. Raise `InvalidInput` for
     each document that is in neither list.

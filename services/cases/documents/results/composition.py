@@ -88,6 +88,10 @@ class Basis:
         return next((issued for issued in reversed(self.earlier) if issued[0].decision == "approved"), None)
 
     @property
+    def follows_refusal(self) -> bool:
+        return bool(self.earlier) and self.earlier[-1][0].decision == "refused"
+
+    @property
     def is_answer(self) -> bool:
         return self.approval.effect == "answers"
 

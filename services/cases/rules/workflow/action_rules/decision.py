@@ -135,8 +135,8 @@ class Decide(Action):
 
 class Approve(Decide):
     def fits(self, step: Step, procedure: Procedure, status: str) -> bool:
-        """Clients of releases up to 0.5 know no visit, and approve without it. That must skip no rule of the decision.
-        Pages are refused by `casework.approval_warnings`."""
+        """If only the visit is left before the decision, `casework.approval_handler` refuses the approval, and says
+        that the visit must be recorded first."""
         if not step.in_person:
             return not procedure.waits(step) and procedure.can_grant(step)
         deciding = procedure.usual_after(step)
@@ -145,7 +145,7 @@ class Approve(Decide):
         return self.is_allowed_in(deciding, procedure, status, OFFICER)
 
     def step_of_work(self, step: Step, procedure: Procedure) -> Step:
-        """An approval that skips the visit is the work of the deciding step."""
+        """An approval that is tried before the visit is the work of the deciding step."""
         return (procedure.usual_after(step) or step) if step.in_person else step
 
 
@@ -184,6 +184,7 @@ RULES: Final[tuple[Action, ...]] = (
         "approve",
         (OFFICER,),
         (events.CaseApproved, events.CaseClosed),
+        details=("seen",),
         of_step=True,
         decision="approved",
         needs_version=True,
