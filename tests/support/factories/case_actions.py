@@ -64,7 +64,9 @@ def list_warnings(response: httpx2.Response) -> list[str]:
 
 
 def lacks_photo(response: httpx2.Response) -> bool:
-    return response.status_code == httpx2.codes.UNPROCESSABLE_CONTENT and "photo" in _list_named(response, "/documents/")
+    return response.status_code == httpx2.codes.UNPROCESSABLE_CONTENT and "photo" in _list_named(
+        response, "/documents/"
+    )
 
 
 def _list_named(response: httpx2.Response, prefix: str) -> list[str]:

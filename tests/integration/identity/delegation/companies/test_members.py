@@ -233,7 +233,12 @@ def test_the_event_says_why_somebody_has_left(driver, owner, company):
     query = text("SELECT CAST(body AS json) -> 'data' FROM outbox WHERE subject = :company ORDER BY sequence")
     with driver.database.transaction() as session:
         changes = session.execute(query, {"company": company}).scalars().all()
-    assert [change["cause"] for change in changes if change["change"] == "left"] == ["rejoins", "-", "removed", "replaced"]
+    assert [change["cause"] for change in changes if change["change"] == "left"] == [
+        "rejoins",
+        "-",
+        "removed",
+        "replaced",
+    ]
 
 
 def test_invitations_have_limits(driver, owner):
