@@ -5,7 +5,8 @@ person must also answer a question that only they can answer. This is so in know
 on the same phone. After that, a second factor is needed if the account has one. It cannot be the same phone.
 
 Staff cannot sign in like this, nor can people who have not given an ID number here, or whose only second factor is that
-phone. They get no code, but the page shows the same as for others.
+phone. Whoever has connected WeChat needs a second factor, because a sign-in with WeChat shows the ID number to anybody
+who holds the phone. All these get no code, but the page shows the same as for others.
 
 Like NIST, we do not count knowledge of an ID number (`kba`) as a factor, so it does not raise the assurance level.
 After this kind of sign-in, the person cannot change the account's credentials. They cannot stop a recovery either,
@@ -17,7 +18,7 @@ from __future__ import annotations
 from typing import Any
 
 from onehall.contracts.errors import Fault, InvalidInput, SignInRefused
-from services.identity.authentication.auth_factors import id_number_challenge, store
+from services.identity.authentication.auth_factors import id_number_challenge, sign_in_methods, store
 from services.identity.authentication.auth_factors.domain import BY_MESSAGE, STEP_LIFETIME, PendingSignIn, kinds_after
 from services.identity.authentication.otp.commands import check_code
 from services.identity.authentication.otp.domain import MAX_A_DAY_TO_ADDRESS, SMS
@@ -67,10 +68,14 @@ def begin(tx: Transaction, said: str, locale: str, device: str | None) -> str:
 
 def _may_use_codes(tx: Transaction, subject: str) -> bool:
     factors = store.get_factors(tx.session, subject)
-    has_another = factors.is_empty or bool(kinds_after(factors, BY_MESSAGE))
+    has_second_factor = bool(kinds_after(factors, BY_MESSAGE))
+    # asked for everybody, so that the work reveals nothing about the account
+    has_wechat = sign_in_methods.has_wechat(tx, subject)
+    is_id_number_enough = factors.is_empty and not has_wechat
     # the answer "this was not me" removes the password and all external logins, so only a recovery opens the account
     is_open = store.is_open_to_codes(tx.session, subject, password_hashing.DUMMY_HASH)
-    return id_number_challenge.can_be_asked(tx.session, tx.keys.vault, subject) and has_another and is_open
+    has_id_number = id_number_challenge.can_be_asked(tx.session, tx.keys.vault, subject)
+    return is_open and has_id_number and (has_second_factor or is_id_number_enough)
 
 
 def prove(call: Call, challenge: str, code: str, browser: Browser) -> dict[str, Any]:

@@ -21,6 +21,11 @@ def has_password(tx: Transaction, subject: str) -> bool:
     return store.get_hash(tx.session, subject) not in (None, password_hashing.DUMMY_HASH)
 
 
+def has_wechat(tx: Transaction, subject: str) -> bool:
+    """Return whether WeChat signs this person in."""
+    return any(link.is_open and link.kind == WECHAT for link in upstreams.list_links(tx.session, subject))
+
+
 def can_confirm_by_phone(tx: Transaction, subject: str) -> bool:
     """Return whether a code to the phone makes a sign-in through an upstream a fresh one. Whoever has a password uses
     that: a phone on which the upstream's app is signed in must not replace it."""

@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from onehall.contracts.errors import InvalidInput, SignInTooOld
+from onehall.contracts.errors import InvalidInput, SignInRefused, SignInTooOld
 from services.identity.authentication.auth_factors import enrolment
 from services.identity.authentication.auth_factors.sign_in_methods import get_reauthentication_methods
 from services.identity.authentication.push_endpoints.commands import addresses_of
@@ -36,8 +36,10 @@ from services.identity.people.persons import assurance_levels, contact_change
 from services.identity.people.persons.personal_data_export import get_personal_data
 from services.identity.people.persons.prefill_facts import get_known_facts
 from services.identity.people.persons.security_overview import get_security
+from tests.support.identity.citizens import Citizen
 from tests.support.identity.external_login import remove
 from tests.support.identity.oauth_driver import claims_of, returned
+from tests.support.identity.otp import Phone
 from tests.support.identity.wechat import LOGIN, new_phone_owner, wechat
 
 __all__ = ("wechat",)
@@ -170,6 +172,34 @@ def test_it_is_never_fresh_even_without_a_password(driver, wechat, person):
     assert offered(driver.authorize("web", max_age="600")) == []
     methods = call(driver, get_reauthentication_methods, driver.account)
     assert (methods["upstreams"], methods["add_phone_with"]) == ([], None)
+
+
+def connect_to(wechat, phone):
+    arrival = wechat.come_back(new_phone_owner())["arrival"]
+    wechat.driver.account = phone.citizen.account
+    wechat.driver.sign_in(phone.citizen.account)
+    wechat.connect(arrival)
+
+
+def test_a_code_and_the_id_number_that_it_shows_replace_no_password(driver, wechat):
+    phone = Phone(Citizen(driver))
+    earlier = phone.begin()
+    code = phone.read(earlier)["code"]
+    connect_to(wechat, phone)
+    with pytest.raises(SignInRefused):
+        phone.prove(earlier, code)
+    driver.after(minutes=1)
+    assert phone.read(phone.begin()) == {}
+    remove(driver, "upstream", "wechat")
+    phone.sign_in()
+
+
+def test_a_code_still_begins_a_sign_in_that_needs_a_second_factor(driver, wechat):
+    phone = Phone(Citizen(driver))
+    connect_to(wechat, phone)
+    phone.add_factors("mail")
+    pending = phone.answer(phone.proved(), "known", phone.number[-6:])["pending"]
+    assert phone.kinds(pending) == ["mail"]
 
 
 def test_it_changes_no_sign_in_method(driver, wechat, person):
