@@ -145,7 +145,8 @@ def find_draft_photo(handed_in: Sequence[Attachment], result: Result, item: Serv
 
 def prevent_replacement(tx: Transaction, handed_in: Sequence[Attachment], approved_id: str) -> None:
     """A newer photo that passes its check after the approval would be printed unseen. So the officer waits for a file
-    that is being checked. An incomplete upload may never end, so it is cancelled."""
+    that is being checked. An incomplete upload may never end, so it is cancelled. So is a photo in an unsent correction
+    of another part of the joint case."""
     approved = next(file for file in handed_in if file.id == approved_id)
     newer = [
         file for file in handed_in if file.document == approved.document and file.created_at >= approved.created_at
@@ -153,7 +154,7 @@ def prevent_replacement(tx: Transaction, handed_in: Sequence[Attachment], approv
     for file in newer:
         if file.status == files.RECEIVED:
             raise InvalidInput([Fault(pointer="/result/digest", rule="photoUnchecked", value=True)])
-        if file.status == files.UPLOADING:
+        if file.status == files.UPLOADING or file.is_unsent:
             store.abandon(tx.session, file.id)
 
 

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.attachments import domain
-from tests.support.cases.attachments import Hall
+from tests.support.cases.attachments import CATALOGUE, ITEM, Hall
 from tests.support.cases.driver import OFFICER
+from tests.support.factories.id_numbers import new_id_number
 from tests.support.factories.sample_files import picture
 
 PHOTO = picture("JPEG", (300, 400))
@@ -141,3 +143,29 @@ def test_a_joint_case_takes_a_new_file_for_what_one_part_has_rejected(cases_data
     hall.upload({"joint": joint}, document["code"])
     files = hall.listed({"joint": joint})["asked"][0]["files"]
     assert [file.get("is_rejected", False) for file in files] == [True] * document["most"] + [False]
+
+
+def build_bundle_of_cards():
+    """Return a catalogue whose bundle `cards` has two cards, which share a document for up to ten photos."""
+    card = CATALOGUE.get(ITEM).description
+    names = {name: name for name in card["form"]["properties"]}
+    parts = [{"item": code, "fields": names, "documents": {"photo": "photo"}} for code in (ITEM, "second-card")]
+    bundle = CATALOGUE.get("birth").description | {name: card[name] for name in ("form", "layout", "example")}
+    added = [card | {"code": "second-card"}, bundle | {"code": "cards", "parts": parts}]
+    return Catalogue([*CATALOGUE.all(), *map(ServiceItem, added)])
+
+
+def test_a_correction_of_another_part_does_not_change_an_issued_card(card):
+    card.catalogue = build_bundle_of_cards()
+    joint = card.file("cards", id_number=new_id_number(date(1949, 12, 31)))
+    approved, corrected = card.sql("SELECT number FROM cases WHERE joint = :joint ORDER BY number", joint=joint)
+    card.number = corrected
+    seen = card.add("photo")
+    card.reject("identity")
+    card.add("identity")
+    card.add("photo")
+    card.act(approved, "accept")
+    card.approve_anyway(approved)
+    assert card.call("get_result", approved, None)["photo"] == seen
+    card.correct()
+    assert card.call("get_result", approved, None)["photo"] == seen
