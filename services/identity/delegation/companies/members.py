@@ -194,12 +194,17 @@ def leave_all(tx: Transaction, person: str) -> None:
 def remove_invited_since(tx: Transaction, person: str, since: datetime) -> None:
     """Remove whom this account has invited since a thief may have used it, and whom those have invited."""
     for own in _lock_memberships(tx, person):
-        suspects = {person}
-        for member in store.list_members(tx.session, own.company, tx.now):
-            if member.offered_by in suspects and member.offered_at > since and member.role != REPRESENTATIVE:
+        everybody = store.list_members(tx.session, own.company, tx.now)
+        recent = [member for member in everybody if member.offered_at > since and member.role != REPRESENTATIVE]
+        # a change of rights renews `offered_at`, so somebody can be listed before the member who invited them
+        suspects = [person]
+        while suspects:
+            inviter = suspects.pop()
+            for member in [member for member in recent if member.offered_by == inviter]:
+                recent.remove(member)
                 remove(tx, member, "removed")
                 if not member.is_invitation:
-                    suspects.add(str(member.person))
+                    suspects.append(str(member.person))
 
 
 def move_all(tx: Transaction, source: str, account: str) -> None:

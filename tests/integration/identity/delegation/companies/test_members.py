@@ -386,6 +386,18 @@ def test_whom_a_thief_has_invited_is_removed(driver, owner):
     assert {each["id"] for each in owner.company()["members"]} == {owner.id, earlier.id}
 
 
+def test_a_thief_hides_nobody_by_changing_the_rights_of_their_inviter(driver, owner):
+    since = driver.now
+    driver.after(hours=1)
+    accomplice = owner.add("manager")
+    driver.after(hours=1)
+    accomplice.add()
+    driver.after(hours=1)
+    owner.do(members.change_rights, accomplice.id, "handler")
+    owner.do(members.remove_invited_since, owner.account.subject, since)
+    assert [each["id"] for each in owner.company()["members"]] == [owner.id]
+
+
 def test_the_api_describes_what_identity_returns(owner):
     invitation, listed = owner.invite(new_id_number()), owner.do(queries.list_companies, has_register=True)
     rpc = FakeRpc(
