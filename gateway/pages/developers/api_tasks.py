@@ -31,7 +31,7 @@ SECTIONS: Final = {
         Task("drafts", r"\w+ /drafts(?!.*/documents|.*/print)"),
         Task("documents", r".*/documents|.*/forms/.*/print|\w+ /uploads"),
         Task("evidence", rf"{_CASE}/(evidence|declarations|confirmations)|get /evidence$"),
-        Task("follow", rf"get /(cases$|progress)|{_CASE}(/history)?$|\w+ /cases/(search|export)"),
+        Task("follow", rf"get /(cases$|progress)|{_CASE}(/history|/progress)?$|\w+ /cases/(search|export)"),
         Task("results", rf"{_CASE}/(result|notices)|get /(certificates|verify)"),
         Task("records", r"\w+ /(enquiries|proofs)"),
     ),
