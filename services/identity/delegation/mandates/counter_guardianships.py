@@ -35,7 +35,6 @@ from services.identity.core.audit_log.commands import record_access
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.core.encryption import hash_secret
 from services.identity.core.identifiers import store as persons
-from services.identity.core.identifiers import unclaimed_accounts
 from services.identity.core.identifiers.domain import require_document
 from services.identity.core.rate_limits.domain import COUNTER_ACCOUNT, HALL_ACCOUNTS
 from services.identity.core.rate_limits.limiter import enforce_rate_limit
@@ -92,7 +91,6 @@ def _record(call: Call, guardian: str, entry: GuardianshipEntry) -> RecordedGuar
         ward = _read_ward(tx, entry)
         _require_adult(tx, guardian, entry["guardian_birth_date"])
         enumeration_limit.count_unknown(tx)
-        is_new = not unclaimed_accounts.find_accounts(tx.session, tx.keys.vault, [ward.document])
         account = persons.find(tx.session, tx.keys.vault, *ward.document) or _open_account(tx, ward)
         store.lock_account(tx.session, account)
         error = _match_account(tx, account, guardian, ward)
@@ -101,7 +99,7 @@ def _record(call: Call, guardian: str, entry: GuardianshipEntry) -> RecordedGuar
             mandate = _find_same(tx, account, guardian, ward)
             if mandate is None:
                 mandate = guardianships.add_guardian(tx, account, guardian, ward.ends_at, ward.proof)
-                mandate = _begin(tx, mandate, ward, is_new=is_new)
+                mandate = _begin(tx, mandate, ward)
             return RecordedGuardianship(
                 id=mandate.id, status=mandate.status(tx.now), ends_at=time_view(mandate.ends_at)
             )
@@ -234,10 +232,10 @@ def _find_same(tx: Transaction, account: str, guardian: str, ward: _Ward) -> Man
     return None
 
 
-def _begin(tx: Transaction, mandate: Mandate, ward: _Ward, *, is_new: bool) -> Mandate:
-    """Put a child's guardianship in force, and let any other wait. A day of birth that the clerk has only typed counts
-    for a new account, which has nothing to read yet."""
-    is_age_known = is_new or guardianships.find_birth_date(tx, mandate.principal) is not None
+def _begin(tx: Transaction, mandate: Mandate, ward: _Ward) -> Mandate:
+    """Put a child's guardianship in force, and let any other wait. A day of birth that the clerk has only typed does
+    not count, even for a new account: an adult with that passport would get the account later."""
+    is_age_known = guardianships.find_birth_date(tx, mandate.principal) is not None
     if is_age_known and not domain.is_adult(ward.born, tx.now):
         guardianships.put_in_force(tx, mandate)
         return replace(mandate, accepted_at=tx.now)

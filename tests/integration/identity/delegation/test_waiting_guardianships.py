@@ -190,9 +190,11 @@ def test_a_ward_who_comes_of_age_needs_a_new_record_and_two_clerks(hall, driver)
     assert record_guardian(driver, hall.clerk, hall.mothers_number, ward, NAME, until=hall.until)["status"] == "waiting"
 
 
-def test_a_typed_birth_date_does_not_open_the_account_of_a_passport(hall):
+@pytest.mark.parametrize("has_account", [True, False])
+def test_a_typed_birth_date_does_not_open_the_account_of_a_passport(hall, has_account):
     passport = f"DEU E{randbelow(10**8):08}"
-    hall.register(passport, NAME)
+    if has_account:
+        hall.register(passport, NAME)
     guardianship = hall.record(ward_id_number=passport, ward_birth_date=f"{hall.driver.now.year - 5}-01-01")
     assert hall.status(guardianship) == "waiting"
 
@@ -265,10 +267,12 @@ def test_the_migration_lets_guardianships_without_a_proof_rest(old_database):
 
 def test_that_of_a_child_is_resumed_silently(hall):
     passport = {"ward_id_number": f"DEU E{randbelow(10**8):08}", "ward_birth_date": f"{hall.driver.now.year - 5}-01-01"}
-    for guardianship in (hall.record(), hall.record(**passport)):
+    recorded = (hall.record(), hall.record(**passport))
+    notices = hall.notices(hall.mothers_number)
+    for guardianship in recorded:
         hall.let_rest(guardianship)
         assert hall.status(guardianship) == "live"
-    assert hall.notices(hall.mothers_number) == hall.holds(hall.child) == []
+    assert (hall.notices(hall.mothers_number), hall.holds(hall.child)) == (notices, [])
 
 
 @pytest.mark.parametrize("outcome", ["confirmed", "ended by a clerk", "ended by the guardian"])

@@ -145,7 +145,7 @@ def test_a_guardian_and_a_ward_without_id_numbers(driver):
     with pytest.raises(InvalidInput) as refused:
         confirm(ward_birth_date=child, guardian_birth_date=child)
     assert refused.value.faults[0]["rule"] == "minimumAge"
-    assert confirm(ward_birth_date=child, guardian_birth_date="1985年3月9日")["status"] == "live"
+    assert confirm(ward_birth_date=child, guardian_birth_date="1985年3月9日")["status"] == "waiting"
     with driver.database.transaction() as session:
         assert store.find(session, driver.vault, "taiwan_permit", permit) is not None, "the child has an account"
 
