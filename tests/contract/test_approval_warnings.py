@@ -1,6 +1,6 @@
 """The kinds of warnings before an approval are frozen."""
 
-from onehall.contracts import approval_warnings
+from tests.support.checks.warning_kinds import list_declared
 
 KINDS = {
     "above-balance", "effect-proposed",
@@ -11,18 +11,6 @@ KINDS = {
     "renewal-expired", "renewal-gap", "renewal-undated", "repeat", "revoked-before", "same-licence", "shortens-licence",
     "stated-company", "unknown-limit", "unknown-value", "unread-form", "unused-answer", "unverified",
 }  # fmt: skip
-NO_WARNINGS = {
-    approval_warnings.POINTER,
-    approval_warnings.IN_FORM,
-    approval_warnings.REASON,
-    approval_warnings.PRINT_REASON,
-    approval_warnings.ALL_WARNINGS,
-}
-
-
-def list_declared():
-    constants = (value for name, value in vars(approval_warnings).items() if name.isupper())
-    return {value for value in constants if isinstance(value, str)} - NO_WARNINGS
 
 
 def test_no_kind_is_added():

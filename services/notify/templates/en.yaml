@@ -139,8 +139,8 @@ short-subjects:
   account.look-answered: Report answered
   account.guardian-added: Guardian recorded
   account.co-guardian-added: New guardian added
-  account.guardianship-waiting: Guardianship to confirm
-  account.guardianship-countersigned: Guardianship confirmed
+  account.guardianship-waiting: Guardian to confirm
+  account.guardianship-countersigned: Guardian confirmed
   account.guardianship-ended: Guardianship ended
   account.renamed: Name was changed
   record.read-at-counter: Record looked up

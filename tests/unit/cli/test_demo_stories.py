@@ -30,7 +30,7 @@ class FakeCasework:
             self.badly_rated.append(self.stories[-1])
 
     def __getattr__(self, _action):
-        return lambda *_, **__: SampleCase("1", self, None, None, [])
+        return lambda *_, **__: SampleCase("1", None, self, None, [])
 
 
 @pytest.mark.parametrize("month", range(1, 13))

@@ -10,7 +10,7 @@ from gateway.i18n import API_CATALOGUES, CATALOGUES, LANGUAGES
 from gateway.web import problems
 from onehall.contracts import action_warnings, approval_warnings
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
-from tests.contract.test_approval_warnings import list_declared
+from tests.support.checks.warning_kinds import list_declared
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client, make_token
 
 ENGLISH = {"Accept-Language": "en"}

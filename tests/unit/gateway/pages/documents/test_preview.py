@@ -72,7 +72,7 @@ def test_each_preview_is_rendered_only_once(monkeypatch: pytest.MonkeyPatch) -> 
     assert len(set(first)) == len(drawn) == 3
 
 
-@pytest.mark.attack("a photo on a page shows staff where it was taken")
+@pytest.mark.attack("an applicant's photo shows staff where it was taken")
 @pytest.mark.parametrize("kind", ["JPEG", "PNG"])
 def test_a_photo_is_shown_without_its_metadata_and_its_original_is_unchanged(kind: str) -> None:
     original = taken(kind).getvalue()
