@@ -13,6 +13,7 @@ import json
 import httpx2
 import pytest
 
+from cli.demo.staff_actions import hand_in_photo
 from onehall.contracts import topology
 from tests.released.converted_files import require_texts_and_files_converted
 from tests.released.converted_forms import require_forms_converted
@@ -301,6 +302,7 @@ def test_access_log_passes_verification(platform):
 
 def test_work_goes_on_and_each_event_has_one_effect(people, platform):
     """The new broker's queues get the whole history again, and the unsent event for the first time."""
+    hand_in_photo(people.sign_in("citizen2"), ACCEPTED)
     people.act("officer", ACCEPTED, "approve").raise_for_status()
     number = people.file().raise_for_status().json()["number"]
     people.close(number)
