@@ -15,9 +15,14 @@ CHASSIS = (
 
 def test_the_migrations_make_the_tables_that_the_code_expects(identity_database):
     with identity_database.transaction() as transaction:
-        context = MigrationContext.configure(transaction, opts={"compare_type": True})
+        context = MigrationContext.configure(transaction, opts={"compare_type": True, "include_name": _is_compared})
         ours = [change for change in compare_metadata(context, metadata) if not _is_chassis(change)]
     assert ours == []
+
+
+def _is_compared(name, kind, _parents):
+    """Only plain SQL uses `access_changes`, because SQLAlchemy lacks its type `xid8`."""
+    return (kind, name) != ("table", "access_changes")
 
 
 def _is_chassis(change):

@@ -228,7 +228,7 @@ def test_another_department_learns_only_whom_to_ask_and_applicants_nothing(city)
     office = {"number": theirs, "department": "agriculture", "region": "511603", "may_open": False}
     assert city.read_case(ours)["earlier_cases"]["items"] == [office]
     assert city.approve(ours) == [f"earlier-case:{theirs}", "other-person"]
-    assert city.read_case(ours, CLERK)["earlier_cases"] is None
+    assert city.read_case(ours, replace(CLERK, hall="civic-centre"))["earlier_cases"] is None
     city.grant(ours)
     seen = json.dumps([city.read_case(ours, stranger.actor), city.history(ours, stranger.actor)])
     assert theirs not in seen

@@ -163,7 +163,7 @@ def test_in_a_case_an_export_and_a_package_only_the_person_and_the_department_re
         evidence = ann.call("list_evidence", number, actor=actor)
         assert (shows(HOME, evidence), shows(OTHER_HOME, evidence)) == (True, False), actor
     others = list_stand_ins(ann) | {
-        "clerk": Actor("carol", "hall", "hall", roles=("clerk",)),
+        "clerk": Actor("carol", "hall", "hall", roles=("clerk",), hall="civic-centre"),
         "program": Actor("feed", "feed", department="agriculture", scopes=("cases",)),
     }
     for who, actor in others.items():

@@ -58,7 +58,7 @@ def test_only_the_readers_of_a_record_get_the_objection_also_after_an_upload(per
     number = person.submit(draft)
     for actor in (person.citizen, SUPERVISOR):
         assert shows_note(person.call("list_evidence", number, actor=actor))
-    for actor in (*stand_ins, Actor("carol", "hall", "hall", roles=("clerk",))):
+    for actor in (*stand_ins, Actor("carol", "hall", "hall", roles=("clerk",), hall="civic-centre")):
         assert not shows_note(person.read_case(number, actor))
     desk = person.open(f"/cases/{number}")
     assert "少算了&lt;b&gt;十二月" in desk

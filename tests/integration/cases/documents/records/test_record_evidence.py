@@ -96,7 +96,7 @@ def test_in_a_case_and_its_package_only_the_person_and_the_department_read(perso
     for actor in [*list_readers(person), SUPERVISOR]:
         assert shows_balance(person.call("list_evidence", number, actor=actor)), actor
     others = list_stand_ins(person) | {
-        "clerk": Actor("carol", "hall", "hall", roles=("clerk",)),
+        "clerk": Actor("carol", "hall", "hall", roles=("clerk",), hall="civic-centre"),
         "program": Actor("feed", "feed", department="agriculture", scopes=("cases",)),
     }
     for who, actor in others.items():
@@ -119,7 +119,7 @@ def test_no_view_of_a_case_shows_its_record_or_balance_to_anybody_else(person):
     number = person.submit(person.fetch())
     person.call("object_to_evidence", {"number": number}, person.record, ["balance"], f"不是{BALANCE}")
     staff = {
-        "clerk": Actor("carol", "hall", "hall", roles=("clerk",)),
+        "clerk": Actor("carol", "hall", "hall", roles=("clerk",), hall="civic-centre"),
         "another department": replace(SUPERVISOR, department="tax"),
         "operator": Actor("olga", "web", roles=("operator", "auditor")),
         "program": Actor("feed", "feed", department="agriculture", scopes=("cases",)),
