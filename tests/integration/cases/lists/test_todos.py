@@ -61,7 +61,8 @@ def file_case(do):
 
 
 def request_correction(do, number):
-    return do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
+    details = {"confirmed": ["nothing-listed"]}
+    return do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it", details=details)
 
 
 def scope(company, *items):
