@@ -42,6 +42,8 @@ from services.identity.core.audit_log import queries as access_log_queries
 from services.identity.core.audit_log import search as log_search
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.delegation.mandates import queries as mandate_queries
+from services.identity.delegation.mandates import waiting_guardianships
+from services.identity.oauth import access_changes
 from services.identity.people.access_disputes import queries as report_queries
 from services.identity.people.staff import new_staff
 from services.identity.people.staff import queries as staff_queries
@@ -399,6 +401,36 @@ def test_query_count_of_mandates_is_constant(driver):
     _assert_constant_query_count(driver.database, add, read)
 
 
+def test_query_count_of_waiting_guardianships_is_constant(driver):
+    people = {name: driver.register().subject for name in ("ward", "guardian", "recorder")}
+    clerk = Actor(driver.register(roles=("clerk",)).subject, "hall", "hall", roles=("clerk",))
+
+    def add(session):
+        session.execute(
+            text(
+                "INSERT INTO mandates (id, kind, principal, agent, confirmed_by, proof, created_at, ends_at)"
+                " SELECT gen_random_uuid(), 'guardianship', :ward, :guardian, :recorder, 'court-decision', :now, :end"
+                " FROM generate_series(1, 5)"
+            ),
+            people | {"now": driver.now, "end": driver.now + timedelta(days=1)},
+        )
+
+    def read(session):
+        return waiting_guardianships.list_waiting_guardianships(driver.tx(session, clerk))["items"]
+
+    _assert_constant_query_count(driver.database, add, read)
+
+
+def test_query_count_of_access_changes_is_constant(driver):
+    def add(session):
+        session.execute(text("INSERT INTO access_changes (key) SELECT 'token:' || n FROM generate_series(1, 5) AS n"))
+
+    def read(session):
+        return access_changes.list_access_changes(driver.tx(session, CITIZEN))["keys"]
+
+    _assert_constant_query_count(driver.database, add, read)
+
+
 def test_query_count_of_sessions_is_constant(signed_in):
     def add(session):
         session.execute(
@@ -518,6 +550,7 @@ COUNTED_HERE = {
     *("list_documents", "list_evidence", "list_inbox", "list_own_ratings", "list_mandates", "list_sessions"),
     *("list_staff", "list_staff_of", "list_look_reports", "list_staff_changes", "list_access_log"),
     *("list_counter_accounts", "list_log_entries", "list_new_staff"),
+    *("list_waiting_guardianships", "list_access_changes"),
 }
 COUNTED_THERE = {"list_cases", "list_case_rows", "list_own_cases", "list_work", "list_subscriptions"}
 """The lists that are tested in `lists/test_lists.py`, with all cases of a department."""

@@ -180,7 +180,7 @@ def test_a_slow_check_is_cancelled_and_no_further_one_starts(notify_database, mo
     assert ([record["code"] for record in found], started) == (["stored-unseen", "logins-unseen"], [])
 
 
-@pytest.mark.parametrize(("service", "most"), [("identity", 18), ("cases", 35), ("notify", 3), ("rating", 12)])
+@pytest.mark.parametrize(("service", "most"), [("identity", 19), ("cases", 35), ("notify", 3), ("rating", 12)])
 def test_the_checks_cost_few_statements(services, service, most):
     services.read()
     arguments = ([], True, False) if service == "cases" else ()

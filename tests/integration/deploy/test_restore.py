@@ -32,7 +32,7 @@ PARTS = {
     ),
     Compose: ("moment", "key-ids", "checksums", "own/places.yaml", "databases.tar.gz", "files.list", "files.tar.gz"),
 }
-HALF_SWAPPED = {Local: 7, Compose: 14}
+HALF_SWAPPED = {Local: 7, Compose: 15}
 """A step at which the previous databases have left their place, and the restored ones have not arrived."""
 
 
