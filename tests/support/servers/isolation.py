@@ -12,6 +12,7 @@ from cli.local import database
 from cli.local.platform import Platform
 from onehall.contracts.topology import SERVICES
 from services.cases.catalogue.cache import VERSIONS
+from services.cases.core.base import CATALOGUE, CITY
 from tests.support.servers.processes import SLOW
 
 _SAVE = ("CREATE DATABASE {template} TEMPLATE {name} ALLOW_CONNECTIONS false",)
@@ -38,6 +39,8 @@ class Isolation:
             self._execute(_RESTORE, name)
         # the next module may publish other items under the same codes and versions
         VERSIONS._cache.clear()
+        # a process loads these once, and the next module may be the demo although this one was not
+        CATALOGUE._catalogue = CITY._loaded = None
         queues = self._management.get("/api/queues/%2F", params={"disable_stats": "true", "columns": "name"})
         for queue in queues.raise_for_status().json():
             # not checked, because the exclusive queue of a killed process goes by itself
