@@ -136,7 +136,7 @@ TABLES: Final[Tables] = {
     "initial_access_tokens": NotPersonal(),
     "office_revocations": NotPersonal(staff="person_hash"),
     "offices": NotPersonal(),
-    "access_changes": Unowned("80 minutes after the change"),
+    "access_changes": Unowned("80 minutes after the change", mentions="key"),
     "revoked_access_tokens": NotPersonal(),
     "schedule": NotPersonal(),
     "sealed_secrets": NotPersonal(),

@@ -42,7 +42,8 @@ class Leaves(Change):
         filer = journey.filer
         journey.old_session = WEB.browser(journey, filer)
         grants = "memberships" if filer.company else "mandates"
-        journey.city.own_api(filer.person).send(f"/{grants}/{filer.grant}", method="DELETE")
+        confirmed = {"confirmed": "only-representative"} if filer.company else {}
+        journey.city.own_api(filer.person).send(f"/{grants}/{filer.grant}", method="DELETE", params=confirmed)
         journey.entitled.remove(filer)
         journey.leaver = filer
 

@@ -38,7 +38,7 @@ class Course(Value):
     def decide(self, journey: Journey) -> None:
         staff = journey.city.staff_api
         if staff.read(f"/cases/{journey.number}")["status"] == "submitted":
-            staff.act(journey.number, "accept")
+            _accept(journey)
         if journey.combination.service.has_inspection:
             _inspect(journey, journey.number)
         if journey.combination.service.needs_visit:
@@ -121,6 +121,24 @@ def _complete_draft(journey: Journey) -> dict[str, list[str]]:
     return shown | {name: ["1"] for name in ticks if name in form.fields}
 
 
+def _is_unsigned(journey: Journey) -> bool:
+    """Return whether nobody has signed the corrected answers."""
+    return len(journey.forms) > 1 and journey.forms[-1].confirmer is None and not journey.is_print_seen
+
+
+def _accept(journey: Journey) -> None:
+    staff = journey.city.staff_api
+    if _is_unsigned(journey):
+        refusal = ""
+        try:
+            staff.send(f"/cases/{journey.number}/actions", {"action": "accept"})
+        except DeadEnd as refused:
+            refusal = str(refused)
+        journey.record("print.unsigned", "/seen/" in refusal, refusal)
+        journey.is_print_seen = True
+    staff.act(journey.number, "accept")
+
+
 def _confirm_warnings(journey: Journey, page: Page) -> None:
     """Some warnings, such as that of a deregistered company, also need a reason."""
     # the header's buttons for languages have a form that posts to the same URL
@@ -143,8 +161,7 @@ def _approve_on_page(journey: Journey) -> None:
         _confirm_warnings(journey, page)
         _require_status(journey, "closed")
         return
-    if len(journey.forms) > 1 and journey.forms[-1].confirmer is None:
-        # nobody has signed the corrected answers
+    if _is_unsigned(journey):
         is_warned = translate("approval-warning.form-missing") in page.text
         journey.record("print.unsigned", is_warned and not is_approved, page)
         _confirm_warnings(journey, page)

@@ -145,6 +145,7 @@ class Journey:
     """The form as it was filed, and after each correction."""
     extended_until: str = ""
     granted_line: str = ""
+    is_print_seen: bool = False
     """What the officer has typed into the draft of the result before pressing another button."""
     pending: str = ""
     """The kind of task that waits for the applicant."""
