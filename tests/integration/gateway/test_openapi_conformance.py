@@ -176,7 +176,14 @@ def have_a_case_decided(hall: Hall) -> None:
     system = hall.person(sub="dept-ca", client_id="dept-ca", roles=[], department="civil-affairs", scope=scope)
     system.post(f"{case}/references", reference=f"MZ-{number}")
     for reader in (hall.citizen, officer):
-        for path in ("/cases", case, f"{case}/history", f"{case}/documents", f"{case}/result/details"):
+        for path in (
+            "/cases",
+            case,
+            f"{case}/history",
+            f"{case}/progress",
+            f"{case}/documents",
+            f"{case}/result/details",
+        ):
             reader.get(path)
     officer.post("/cases/search", id_number=ID_NUMBER)
     officer.get("/statistics/cases")
