@@ -8,6 +8,7 @@ from pathlib import Path
 
 import click
 
+from chassis.domain.responses.staff_import import StaffImportResult, StaffRow
 from cli.common import city_context
 from cli.common.i18n import current_language
 from cli.common.identity_context import identity_call, note_change
@@ -20,7 +21,6 @@ from gateway.pages.city.workbook.layout import MAX_BYTES
 from gateway.pages.city.workbook.report import MAX_LISTED, Finding, Report, report_of
 from onehall.contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
 from onehall.contracts.errors import TextChanged
-from onehall.contracts.responses.staff_import import StaffImportResult, StaffRow
 from services.cases.city import commands, queries
 from services.identity.people.staff import bulk_import
 from services.identity.people.staff import queries as staff_queries

@@ -8,12 +8,12 @@ from zoneinfo import ZoneInfo
 
 import click
 
+from chassis.domain.responses.staff_invitations import MAX_SLIPS, Slip
 from cli.common import existence_checks
 from cli.common.identity_context import identity_call, vault
 from cli.common.settings_and_databases import operator_settings
 from cli.common.suggestions import Choice
 from onehall.contracts.errors import NotFound
-from onehall.contracts.responses.staff_invitations import MAX_SLIPS, Slip
 from services.identity.core.accounts.domain import LOCALES
 from services.identity.people.staff import invitations, queries
 

@@ -8,12 +8,12 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
+from chassis.domain.responses.offers import Field
 from chassis.formats.xlsx import workbooks
 from gateway.i18n import Catalogue
 from gateway.questions.answer_text import answer_in_words, title_with_unit
 from onehall.contracts.questions import decimals
 from onehall.contracts.questions.unit_conversion import MONEY_IN_TITLE
-from onehall.contracts.responses.offers import Field
 
 _LAST_BRACKETS: Final = re.compile(r"\(([^()]*)\)[^()]*$")
 _EXACT_DIGITS: Final = 15

@@ -14,10 +14,10 @@ from dataclasses import dataclass
 from typing import Any, Final, NamedTuple
 from urllib.parse import urlencode
 
+from chassis.domain.responses.hall_board import LongWaits
 from gateway import city
 from gateway.i18n import Catalogue
 from gateway.web.dates import days_in_words
-from onehall.contracts.responses.hall_board import LongWaits
 
 MAX_SHOWN: Final = 3
 MIN_PEOPLE: Final = 10

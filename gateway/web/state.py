@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from starlette.requests import Request
 
 from chassis.domain.case_record import Export
+from chassis.domain.responses.hall_board import Board, HallWaits
 from chassis.util.ttl_cache import TimedCache
 from gateway.auth.external_login_client import ExternalLoginClient
 from gateway.auth.sessions import CookieCipher, Cookies, Visits, WebSessions
@@ -28,7 +29,6 @@ from gateway.rpc import Rpc
 from gateway.rpc.catalogue_cache import Items
 from gateway.settings import GatewaySettings
 from gateway.web.live_updates.listeners import Listeners
-from onehall.contracts.responses.hall_board import Board, HallWaits
 
 if TYPE_CHECKING:
     from gateway.pages.city.picture_uploads import SitePictures

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import Enum
+from typing import TypedDict
 
 from onehall.contracts.actors import Actor, Mandate
-from onehall.contracts.responses.bookings import Principal
 
 
 class Relation(Enum):
@@ -72,6 +72,14 @@ def is_applicant(actor: Actor, target: Target) -> bool:
 def may_file(actor: Actor, item: str) -> bool:
     """Return whether the actor's mandate covers drafts and new cases of the item. One for a single case covers none."""
     return is_applicant(actor, Target(actor.subject, item))
+
+
+class Principal(TypedDict):
+    """A person or company for whom somebody may act now. With neither `items` nor `case`, they may in everything."""
+
+    account: str
+    items: list[str]
+    case: str | None
 
 
 def is_represented_by(principals: Iterable[Principal], target: Target) -> bool:

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
+from chassis.domain.responses.launch_readiness import CatalogueReadiness
 from chassis.domain.responses.records import RecordTile
 from chassis.runtime.rpc import rpc
 from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.contracts.responses.launch_readiness import CatalogueReadiness
 from services.cases.catalogue import district_selection, home_page, launch_readiness, listing, withdrawal
 from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem

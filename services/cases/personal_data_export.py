@@ -8,15 +8,15 @@ from typing import Any, Final
 from sqlalchemy import JSON, literal_column, select
 
 from chassis.domain.case_record import Grounds
+from chassis.domain.responses.offers import OfferView
 from chassis.domain.responses.own_downloads import OwnDownloads
+from chassis.domain.responses.personal_data import OwnReminder
+from chassis.domain.responses.queue_tickets import OwnTicket
 from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
-from onehall.contracts.responses.offers import OfferView
-from onehall.contracts.responses.personal_data import OwnReminder
-from onehall.contracts.responses.queue_tickets import OwnTicket
 from services.cases.casework.offer_views import describe_offer
 from services.cases.casework.reminders import store as reminders
 from services.cases.casework.step_records.queries import records_for

@@ -3,8 +3,8 @@ person's preferences are, and operators cannot change their templates."""
 
 from __future__ import annotations
 
+from chassis.domain.responses.staff_invitations import INVITATION_DAYS
 from onehall.contracts import security
-from onehall.contracts.responses.staff_invitations import INVITATION_DAYS
 from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, Text, as_mail, mail_words, templates_of
 
 _REFUSALS = {security.RECOVERY_BEGUN: "stop", security.RECOVERY_READY: "stop"} | dict.fromkeys(

@@ -17,9 +17,9 @@ from typing import Any
 
 import httpx2
 
+from chassis.domain.responses.bookings import BookingNotice
 from chassis.net.ca_bundle import internal_authorities_for
 from onehall.contracts.city import Unstaffed
-from onehall.contracts.responses.bookings import BookingNotice
 from services.notify.domain import CHANNELS, PLACE_PREFIX, Channel
 from services.notify.gateway_api_client import Api, ApiSettings, ApiUnavailable
 from services.notify.rendering import Appointment, CaseState, ItemNames, known_locale

@@ -14,10 +14,10 @@ from typing import Any
 from jinja2 import Environment, StrictUndefined, Template
 
 from chassis.domain.remedies import ADVERSE_EVENTS, Remedy, describe_remedy
+from chassis.domain.responses.bookings import BookingNotice
 from chassis.domain.working_days import day_of
 from chassis.util import clock, yaml_files
 from onehall.contracts.events import CertificateEnding
-from onehall.contracts.responses.bookings import BookingNotice
 from services.notify.city import current_site, department_name, hall_name
 from services.notify.domain import Form, TicketFacts
 from services.notify.kinds.definition import NotificationKind, Reference

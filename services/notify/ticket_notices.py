@@ -9,11 +9,11 @@ from typing import Final, Protocol
 
 from chassis.db import job_scheduler
 from chassis.db.database import Session
+from chassis.domain.responses.bookings import BookingNotice
 from chassis.util import clock
 from onehall.contracts.actors import is_company
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import TicketChanged
-from onehall.contracts.responses.bookings import BookingNotice
 from services.notify import booking_times, recipients, store
 from services.notify.contact_and_case_client import Contact
 from services.notify.domain import EXTRA_CHANNELS, INBOX, NOTIFICATION_CHANNELS, TicketFacts

@@ -50,6 +50,8 @@ usual generators of clients cannot read. The value in the response is still null
 DESCRIBED_AS_NULL = ("0.1/openapi", "0.2/openapi", "0.3/openapi")
 REMOVED_NAMES = {"departments.sample": {"ALL_WARNINGS", "APPROVALS"}}
 """The deliberate breaks, which the changelog names. The sample no longer has to ask for an approval's warnings."""
+REMOVED_PACKAGE = "contracts.responses"
+"""Another deliberate break. It repeated the types of `onehall.departments.api`, in the shape of our own RPCs."""
 
 
 def list_released(description):
@@ -165,7 +167,8 @@ def test_packages_keep_their_released_public_names(release):
     now = dict(public_interface.names("contracts")) | dict(public_interface.names("departments"))
     gone = {module: set(names) - set(now.get(module, ())) for module, names in released(release)["names"].items()}
     unplanned = {module: names - REMOVED_NAMES.get(module, set()) for module, names in gone.items()}
-    assert {module: names for module, names in unplanned.items() if names} == {}
+    broken = {module: names for module, names in unplanned.items() if names}
+    assert {module: names for module, names in broken.items() if not module.startswith(f"{REMOVED_PACKAGE}.")} == {}
 
 
 def test_the_gateway_of_the_previous_release_can_call_the_services():

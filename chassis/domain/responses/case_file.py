@@ -7,15 +7,15 @@ from chassis.domain.responses.cases import CaseDetail, HistoryEntry
 from chassis.domain.responses.documents import AttachmentView, DocumentsView, DocumentView
 from chassis.domain.responses.earlier_cases import EarlierCases
 from chassis.domain.responses.for_whom import ForWhomQuestion
+from chassis.domain.responses.form_versions import AnswerChange, AnswersSince
 from chassis.domain.responses.held_licences import HeldLicenceList
+from chassis.domain.responses.licences import CaseLicence
 from chassis.domain.responses.notices import NoticeSummary
+from chassis.domain.responses.offers import CaseOffer
 from chassis.domain.responses.renewals import CaseRenewal
 from chassis.domain.responses.result_drafts import ResultDraft, TypedEntries
 from chassis.domain.responses.second_attempts import BegunFrom
 from onehall.contracts.identity_verification import FiledBy, Party
-from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
-from onehall.contracts.responses.licences import CaseLicence
-from onehall.contracts.responses.offers import CaseOffer
 
 
 class StepRecordView(TypedDict):

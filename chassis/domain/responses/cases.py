@@ -4,11 +4,11 @@ from datetime import date, datetime
 from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 from chassis.domain.responses import LanguageText
+from chassis.domain.responses.bookings import OwnBooking
 from chassis.domain.responses.for_whom import ForWhomView
+from chassis.domain.responses.tasks import CompanyTasks, Task
 from onehall.contracts.actors import CHANNELS
 from onehall.contracts.identity_verification import FiledBy, Party
-from onehall.contracts.responses.bookings import OwnBooking
-from onehall.contracts.responses.tasks import CompanyTasks, Task
 
 CaseStatus = Literal[
     "submitted",

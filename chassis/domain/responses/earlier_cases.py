@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
-from onehall.contracts.responses.offers import Names
+from chassis.domain.responses.offers import Names
 
 Finding = Literal["revoked", "granted", "open", "refused"]
 Excuse = Literal["ticked", "other-invoice", "months"]

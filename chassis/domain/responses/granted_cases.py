@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Final, Literal, NotRequired, TypedDict
 
+from chassis.domain.responses.offers import Field, Names
 from onehall.contracts.identity_verification import Route
-from onehall.contracts.responses.offers import Field, Names
 
 MAX_CASES: Final = 50_000
 BATCH_SIZE: Final = 500

@@ -3,7 +3,7 @@
 from typing import Any, NotRequired, TypedDict
 
 from chassis.domain.responses.for_whom import ForWhomQuestion
-from onehall.contracts.responses.offers import OwnOffers
+from chassis.domain.responses.offers import OwnOffers
 
 
 class OfferForm(TypedDict):

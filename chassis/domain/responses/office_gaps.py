@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final, NotRequired, TypedDict
 
-from onehall.contracts.responses.item_opening import DepartmentItems
+from chassis.domain.responses.item_opening import DepartmentItems
 
 AWAITS_OFFICE: Final = "awaits-office"
 """Selects the guides that wait for their office. The state `guide` selects only the others."""

@@ -3,7 +3,7 @@
 from typing import Any, Final, Literal, TypedDict
 
 from chassis.domain.responses import LanguageText
-from onehall.contracts.responses.item_editing import Problem
+from chassis.domain.responses.item_editing import Problem
 
 MAX_SERVICES: Final = 50
 """How many services one review covers, so that its check ends within the gateway's timeout."""

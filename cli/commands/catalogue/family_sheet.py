@@ -7,11 +7,11 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
+from chassis.domain.responses.families import WITHOUT_DOCUMENT
 from chassis.formats.spreadsheets import cells, csv_writer
 from chassis.formats.spreadsheets.table_reader import BrokenTable
 from cli.commands.catalogue.link_sheet import WrongRow, read_answered_rows, split_cell
 from cli.common.i18n import translate
-from onehall.contracts.responses.families import WITHOUT_DOCUMENT
 from services.cases.catalogue.item_result import Effect
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Effects, Links, ResultLink
 from services.cases.item_editing.linking.commands import find_or_make_type, is_type_name

@@ -11,6 +11,7 @@ from typing import Final
 import click
 
 from chassis.domain.actor_region import with_region
+from chassis.domain.responses.item_opening import DepartmentItem
 from cli.common import city_context
 from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.dates import to_local_time
@@ -22,7 +23,6 @@ from cli.common.suggestions import did_you_mean
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import Directory, office_code
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.contracts.responses.item_opening import DepartmentItem
 from services.cases.catalogue import cache, store
 from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.errors import BrokenCatalogue

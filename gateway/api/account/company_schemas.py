@@ -7,11 +7,11 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
+from chassis.domain.responses import companies
+from chassis.domain.responses.companies import MAX_ADDRESS, MAX_ITEMS, MAX_NAME
 from gateway.api.account.mandate_schemas import Who
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Text
-from onehall.contracts.responses import companies
-from onehall.contracts.responses.companies import MAX_ADDRESS, MAX_ITEMS, MAX_NAME
 
 
 @describes(companies.Membership)

@@ -20,6 +20,7 @@ from xml.etree import ElementTree
 from fastapi import HTTPException, Query, Request
 from starlette.responses import PlainTextResponse, Response
 
+from chassis.domain.responses.tasks import QUESTION
 from chassis.util import clock, request_context
 from chassis.util.readable_codes import ALPHABET, LENGTH
 from gateway.api.callbacks.sms_callbacks import Receipt, settle
@@ -34,7 +35,6 @@ from gateway.web.dates import expected_on
 from gateway.web.state import get_state
 from onehall.contracts import typed
 from onehall.contracts.errors import NotFound, ServiceError, TooManyAttempts
-from onehall.contracts.responses.tasks import QUESTION
 
 logger = logging.getLogger(__name__)
 router = Router(prefix="/callbacks/wechat", include_in_schema=False)

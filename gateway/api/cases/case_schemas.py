@@ -8,7 +8,7 @@ from typing import Annotated, Any, Final, Literal
 from pydantic import BaseModel, Field
 
 from chassis.domain.filing_options import FilingOptions
-from chassis.domain.responses import LanguageText
+from chassis.domain.responses import LanguageText, tasks
 from chassis.domain.responses import cases as responses
 from chassis.domain.responses.cases import CaseStatus, Decision
 from chassis.domain.withholding import Withholding
@@ -20,7 +20,6 @@ from gateway.api.response_models import describes
 from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, Note, Text, Version
 from onehall.contracts import identity_verification
 from onehall.contracts.case_actions import NEED_NOTE
-from onehall.contracts.responses import tasks
 
 TASKS: Final = "what the applicant has to do, the most urgent first"
 UNPUBLISHED_IN_HISTORY: Final = {"agent", "is_undone", "office"}

@@ -6,6 +6,7 @@ from fastapi import Request
 from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse, Response
 
+from chassis.domain.responses import form_versions
 from chassis.domain.responses.case_file import StepRecordList, StepRecordView
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
@@ -18,7 +19,6 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import Body, Form
 from gateway.files.multipart import FileForm
 from gateway.rpc.methods import cases
-from onehall.contracts.responses import form_versions
 
 router = make_router("cases", "/cases")
 

@@ -7,7 +7,8 @@ from typing import Annotated, Literal
 from fastapi import Header, Path, Query, Request, Security
 from pydantic import BaseModel, ConfigDict, Field
 
-from chassis.domain.responses import LanguageText
+from chassis.domain.responses import LanguageText, hall_board
+from chassis.domain.responses.queue_tickets import TicketView
 from gateway.api.authentication import Services, get_actor
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
@@ -15,8 +16,6 @@ from gateway.api.schemas import DAY_FORMAT, Text
 from gateway.rpc.methods import cases
 from gateway.web.state import get_state
 from onehall.contracts.actors import TICKETS_SCOPE, Actor
-from onehall.contracts.responses import hall_board
-from onehall.contracts.responses.queue_tickets import TicketView
 
 router = make_router("halls", "/halls")
 

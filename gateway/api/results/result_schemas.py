@@ -7,13 +7,12 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
-from chassis.domain.responses import LanguageText
+from chassis.domain.responses import LanguageText, licences
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.item_schemas import HallContact
 from gateway.api.records.record_schemas import VerifiedProof
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Note
-from onehall.contracts.responses import licences
 
 
 class StatedField(BaseModel):

@@ -8,6 +8,7 @@ from uuid import UUID
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.staff_invitations import MAX_SLIPS
 from gateway.files.download_names import dated_attachment
 from gateway.http.head_requests import is_head
 from gateway.http.lazy_routes import Router
@@ -20,7 +21,6 @@ from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 from gateway.web.secret_forms import read_form_key, render_already_shown
 from onehall.contracts.errors import IdempotencyKeyReused, NotFound
-from onehall.contracts.responses.staff_invitations import MAX_SLIPS
 
 router = Router(prefix="/operator/staff")
 

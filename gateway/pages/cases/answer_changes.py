@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.form_versions import AnswerChange
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
 from gateway.pages.cases.for_whom import describe_answer
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.schema_form import FilledForm
 from onehall.contracts.questions import Form
-from onehall.contracts.responses.form_versions import AnswerChange
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,11 +7,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
+from chassis.domain.responses.tasks import CompanyTasks, MemberScope
 from gateway.pages.cases import todo_links
 from gateway.rpc.methods import cases
 from gateway.web.page import Page
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.contracts.responses.tasks import CompanyTasks, MemberScope
 
 Memberships = Sequence[Mapping[str, Any]]
 Response = TypeVar("Response")

@@ -11,11 +11,11 @@ from typing import Any, Final, cast
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView, HistoryEntry
+from chassis.domain.responses.tasks import QUESTION, STEP
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
 from gateway.web.dates import days_left_in_words, expected_on
 from onehall.contracts.collection import NONE, NOTHING_TO_COLLECT, OUTCOMES, PAYMENT, UNANNOUNCED
-from onehall.contracts.responses.tasks import QUESTION, STEP
 
 _AFTER_A_PAUSE: Final = ("case.corrected", "case.supplied")
 _DECISIVE_EVENTS: Final = (

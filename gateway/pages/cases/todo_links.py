@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from chassis.domain.responses.cases import FirstCases
-from onehall.contracts.responses.tasks import QUESTION
+from chassis.domain.responses.tasks import QUESTION
 
 
 def with_urls(waiting: Iterable[dict[str, Any]], base: str) -> list[dict[str, Any]]:

@@ -9,6 +9,7 @@ from typing import Final
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.launch_readiness import CatalogueReadiness, StaffReadiness
 from gateway import city
 from gateway.city import CurrentCity
 from gateway.http.lazy_routes import Router
@@ -16,7 +17,6 @@ from gateway.rpc.methods import cases, identity
 from gateway.web.layout.navigation import PLATFORM
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.responses.launch_readiness import CatalogueReadiness, StaffReadiness
 
 log = logging.getLogger(__name__)
 

@@ -15,6 +15,7 @@ from typing import Any, Final
 from fastapi import Request
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.staff_import import StaffImportResult, StaffRow
 from chassis.formats.xlsx.workbooks import MEDIA_TYPE
 from chassis.util import clock
 from gateway import city
@@ -33,7 +34,6 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.state import get_state
 from onehall.contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable, TextChanged
-from onehall.contracts.responses.staff_import import StaffImportResult, StaffRow
 
 HERE: Final = "/operator/city/workbook"
 PREVIEW_SECONDS: Final = 3_600

@@ -8,6 +8,7 @@ from typing import Final
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.companies import HANDLER, MAX_ITEMS, CompanyView, Member
 from gateway.http.lazy_routes import Router
 from gateway.pages.companies.memberships import PATH, after_change, errors_of
 from gateway.rpc.catalogue_cache import ItemSearch
@@ -15,7 +16,6 @@ from gateway.rpc.methods import identity
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.companies import HANDLER, MAX_ITEMS, CompanyView, Member
 
 router = Router(prefix=PATH + "/{membership:code}/invite")
 

@@ -9,6 +9,8 @@ from typing import Any
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.name_comparison import is_same_name
+from chassis.domain.responses.bookings import CODE_DIGITS, DAYS_AHEAD, Caller, ExpectedVisit
+from chassis.domain.responses.queue_tickets import TicketView
 from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.counter import card_reader
@@ -20,8 +22,6 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, ServiceUnavailable
-from onehall.contracts.responses.bookings import CODE_DIGITS, DAYS_AHEAD, Caller, ExpectedVisit
-from onehall.contracts.responses.queue_tickets import TicketView
 from onehall.contracts.telephones import telephone
 
 router = Router(prefix="/hall/bookings")

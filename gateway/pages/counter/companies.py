@@ -7,6 +7,7 @@ from typing import Final
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.companies import LicenceChange
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.http.lazy_routes import Router
 from gateway.pages.companies.memberships import errors_of
@@ -16,7 +17,6 @@ from gateway.pages.counter.visit import START, match_offers
 from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotPermitted
-from onehall.contracts.responses.companies import LicenceChange
 
 router = Router(prefix="/companies")
 

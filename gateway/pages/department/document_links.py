@@ -12,7 +12,14 @@ from fastapi import Depends, HTTPException
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.document_links import MAX_PART_NAME, MAX_PARTS, LinkPart
+from chassis.domain.responses.document_links import (
+    LINK_STATES,
+    MAX_PART_NAME,
+    MAX_PARTS,
+    MAX_TYPE_NAME,
+    LinkPart,
+    LinkState,
+)
 from gateway.http.lazy_routes import Router
 from gateway.pages.department.item_opening import MAX_SECONDS, Count, PageNumber
 from gateway.rpc.methods import cases
@@ -20,7 +27,6 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable
 from onehall.contracts.questions.form import HOLDERS
-from onehall.contracts.responses.document_links import LINK_STATES, MAX_TYPE_NAME, LinkState
 
 HERE: Final = "/department/document-links"
 router = Router(prefix=HERE)

@@ -8,7 +8,8 @@ from fastapi import Depends
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
-from chassis.domain.responses.families import ONCE_PER
+from chassis.domain.responses.document_links import MAX_TYPE_NAME
+from chassis.domain.responses.families import EFFECTS, FAMILY_STATES, ONCE_PER, FamilyChanges, FamilyMember, FamilyState
 from gateway.http.lazy_routes import Router
 from gateway.pages.department import document_links
 from gateway.pages.department.document_links import Position, publish
@@ -17,8 +18,6 @@ from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
-from onehall.contracts.responses.document_links import MAX_TYPE_NAME
-from onehall.contracts.responses.families import EFFECTS, FAMILY_STATES, FamilyChanges, FamilyMember, FamilyState
 
 HERE: Final = f"{document_links.HERE}/families"
 router = Router(prefix=HERE)

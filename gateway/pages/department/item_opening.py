@@ -9,6 +9,8 @@ from urllib.parse import quote, urlencode
 from fastapi import HTTPException, Query
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.item_editing import Status
+from chassis.domain.responses.item_opening import Doubt, State
 from chassis.domain.responses.office_gaps import AWAITS_OFFICE
 from gateway import city
 from gateway.http.lazy_routes import Router
@@ -17,8 +19,6 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts import automatic_approval
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.responses.item_editing import Status
-from onehall.contracts.responses.item_opening import Doubt, State
 
 HERE: Final = "/department/items"
 router = Router(prefix=HERE)

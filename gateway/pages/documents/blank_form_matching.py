@@ -9,7 +9,7 @@ from pathlib import PurePosixPath
 from typing import Final, NamedTuple
 from unicodedata import normalize
 
-from onehall.contracts.responses.item_opening import ServiceForm
+from chassis.domain.responses.item_opening import ServiceForm
 
 _SAMPLE: Final = re.compile(r"(?:示例样表|填写示例|(?<![抽采取])样表|示例|样本|样例|范本)(?=\W|_|$)")
 _BLANK: Final = re.compile(r"(?:空白表格|空白表|空表|空白|模板)(?=\W|_|$)")

@@ -13,6 +13,7 @@ from typing import Final
 
 from starlette.responses import Response
 
+from chassis.domain.responses.item_opening import ServiceForm
 from chassis.formats import zip_extraction
 from chassis.formats.errors import FileRefused
 from chassis.formats.images.strip_metadata import strip_metadata
@@ -25,7 +26,6 @@ from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.responses.item_opening import ServiceForm
 
 router = Router(prefix="/department/blank-forms")
 

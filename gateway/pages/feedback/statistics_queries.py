@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
+from chassis.domain.responses.document_figures import DocumentFigures
 from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases, rating
 from onehall.contracts.region_code import RegionCode
-from onehall.contracts.responses.document_figures import DocumentFigures
 
 LISTS: Final[Mapping[str, str]] = {
     "months": "month",

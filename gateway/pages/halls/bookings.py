@@ -7,6 +7,7 @@ from typing import Any
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail, Caller, FreeTimes
 from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.halls import own_bookings
@@ -19,7 +20,6 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
-from onehall.contracts.responses.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail, Caller, FreeTimes
 
 router = Router()
 

@@ -6,10 +6,10 @@ import re
 from datetime import UTC, datetime
 from typing import Final
 
+from chassis.domain.responses.bookings import BookingDetail
 from chassis.util import clock
 from gateway.i18n import Catalogue
 from onehall.contracts.city import Hall
-from onehall.contracts.responses.bookings import BookingDetail
 
 _FOLD_AFTER: Final = 18
 """A line may have 75 octets, and a character has up to four."""

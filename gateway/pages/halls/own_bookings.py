@@ -7,13 +7,14 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Final
 
+from chassis.domain.responses.bookings import OwnBooking
 from chassis.domain.working_days import day_of
 from chassis.util import clock
 from gateway import city
 from gateway.rpc.methods import cases
 from gateway.web.page import Page
+from onehall.contracts.authorization import Principal
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.contracts.responses.bookings import OwnBooking, Principal
 
 _OPEN: Final = ("booked", "waiting", "called", "serving", "missed")
 

@@ -9,6 +9,7 @@ from starlette.responses import Response
 
 from chassis.domain.opening_hours import format_clauses
 from chassis.domain.places import Places
+from chassis.domain.responses.hall_board import HallWaits
 from chassis.domain.working_days import day_of
 from gateway import city
 from gateway.http.lazy_routes import Router
@@ -19,7 +20,6 @@ from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText, matches
 from onehall.contracts.city import Hall, empty_directory
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.contracts.responses.hall_board import HallWaits
 
 router = Router(prefix="/halls")
 

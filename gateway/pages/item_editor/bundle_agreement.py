@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.item_review import MAX_REASON
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.review import Number
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, TextChanged
-from onehall.contracts.responses.item_review import MAX_REASON
 
 router = Router(prefix="/department/items/{code:code}/agreement")
 

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final
 
+from chassis.domain.responses.item_bundles import MAX_PARTS, Bundle, BundleEntry, BundlePart
 from gateway.pages.item_editor import router_factory
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
-from onehall.contracts.responses.item_bundles import MAX_PARTS, Bundle, BundleEntry, BundlePart
 
 _MAX_SUGGESTIONS: Final = 5
 _FIELDS_PER_CARD: Final = 100

@@ -7,11 +7,11 @@ from functools import partial
 from typing import Final
 
 from chassis.domain import document_name_detection
+from chassis.domain.responses.item_editing import ConfirmedLink
 from gateway.pages.item_editor import conditions, paste_parser, router_factory
 from gateway.pages.item_editor.conditions import Questions
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
 from onehall.contracts.questions.form import HOLDERS
-from onehall.contracts.responses.item_editing import ConfirmedLink
 
 _TYPES: Final = {"pdf": "PDF", "jpeg": "JPEG", "png": "PNG", "docx": "Word", "ofd": "OFD"}
 

@@ -9,9 +9,9 @@ from typing import Any, Final, Literal
 
 import yaml
 
+from chassis.domain.responses.item_editing import ItemDraft, new_code
 from gateway.i18n import DEFAULT, Catalogue
 from onehall.contracts.questions.conditions import ANY_OF
-from onehall.contracts.responses.item_editing import ItemDraft, new_code
 
 Path = tuple[str | int, ...]
 Kind = Literal["text", "long", "plain", "number", "date", "flag", "select", "radios", "checks", "lines"]

@@ -7,8 +7,8 @@ import re
 from collections.abc import Collection
 from typing import Any, Final
 
+from chassis.domain.responses.item_editing import new_code
 from onehall.contracts.questions.unit_conversion import MONEY_IN_TITLE
-from onehall.contracts.responses.item_editing import new_code
 
 _COUNTED: Final = (*"人个台间天份户套辆张次岁月件页层座名级周胎床头只株艘", "个月", "周岁")
 _UNIT: Final = re.compile(

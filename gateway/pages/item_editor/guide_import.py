@@ -9,7 +9,7 @@ from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.guide_import import ServiceDifference, UploadOptions
+from chassis.domain.responses.guide_import import Kind, ServiceDifference, UploadOptions
 from chassis.formats.errors import FileRefused
 from chassis.formats.spreadsheets.review import list_open_doubts
 from chassis.formats.xlsx.workbooks import MEDIA_TYPE
@@ -25,7 +25,6 @@ from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, NotPermitted
-from onehall.contracts.responses.guide_import import Kind
 
 HERE: Final = "/operator/imports"
 router = Router(prefix=HERE)

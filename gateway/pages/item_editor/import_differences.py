@@ -5,11 +5,10 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Iterable, Iterator
 
-from chassis.domain.responses.guide_import import ServiceDifference, name_department
+from chassis.domain.responses.guide_import import ServiceDifference, WordedChange, WordedDifference, name_department
 from chassis.formats.xlsx import workbooks
 from gateway.i18n import Catalogue
 from gateway.pages.item_editor.diff import Description, list_changes
-from onehall.contracts.responses.guide_import import WordedChange, WordedDifference
 
 
 def describe_differences(services: Iterable[ServiceDifference], translate: Catalogue) -> list[WordedDifference]:

@@ -6,13 +6,13 @@ from collections.abc import Mapping
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.item_editing import BUNDLE
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.responses.item_editing import BUNDLE
 
 router = Router(prefix="/department/items/new")
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import Any, Final
 
+from chassis.domain.responses.item_editing import new_code
 from gateway.pages.item_editor.guessing import choice_code, guess_kind
-from onehall.contracts.responses.item_editing import new_code
 
 _BOXES: Final = "□☐☑○◯"
 _NUMBERING: Final = re.compile(

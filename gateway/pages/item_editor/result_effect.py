@@ -5,10 +5,10 @@ from __future__ import annotations
 from functools import partial
 from typing import Final
 
+from chassis.domain.responses.families import EFFECTS, WITHOUT_DOCUMENT
 from gateway.pages.item_editor.conditions import all_questions, choices_of
 from gateway.pages.item_editor.fields import Card, Editing, Field, chinese
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
-from onehall.contracts.responses.families import EFFECTS, WITHOUT_DOCUMENT
 
 KEYS: Final = ("effect", "situation_effects", "hand_back", "one_per_holder", "record_type")
 EFFECT: Final = ("result", "effect")

@@ -9,13 +9,13 @@ from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.item_review import MAX_REASON, Comparison, Names
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.diff import Change, list_changes, list_dropped_checks, list_new_data
 from gateway.pages.item_editor.router_factory import url_of_field
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, TextChanged
-from onehall.contracts.responses.item_review import MAX_REASON, Comparison, Names
 
 router = Router(prefix="/department/items/{code:code}/review")
 

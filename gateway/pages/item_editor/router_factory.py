@@ -12,13 +12,13 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.item_editing import ItemDraft
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.fields import Card, Editing, chinese
 from gateway.pages.item_editor.form_binding import BoundForm, Outcome, apply_post
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
-from onehall.contracts.responses.item_editing import ItemDraft
 
 Cards = Callable[[Editing], Sequence[Card]]
 

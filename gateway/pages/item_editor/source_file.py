@@ -8,6 +8,7 @@ from collections.abc import Sequence
 import yaml
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.item_editing import MAX_BYTES
 from gateway.files.download_names import attachment
 from gateway.files.multipart import FileForm
 from gateway.http.lazy_routes import Router
@@ -19,7 +20,6 @@ from gateway.web.download_fallback import require_saving
 from gateway.web.edit_conflicts import revision_read
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput, TextChanged
-from onehall.contracts.responses.item_editing import MAX_BYTES
 
 router = Router(prefix="/department/items/{code:code}")
 

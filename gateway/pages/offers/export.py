@@ -6,13 +6,13 @@ from collections.abc import Sequence
 
 from starlette.responses import Response
 
+from chassis.domain.responses.offers import ExportedRow, Field
 from chassis.formats.xlsx import workbooks
 from gateway.files.download_names import dated_attachment
 from gateway.i18n import Catalogue
 from gateway.questions.answer_table import AnswerTable
 from gateway.questions.unconfirmed_warnings import describe_unconfirmed
 from gateway.web.page import Page
-from onehall.contracts.responses.offers import ExportedRow, Field
 
 
 class Table:

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, field, replace
 from typing import Final
 
-from chassis.domain.responses.offers import MAX_UNREAD_SECTIONS
+from chassis.domain.responses.offers import MAX_ROWS, MAX_UNREAD_SECTIONS, ListedItem, SheetRow
 from chassis.formats.spreadsheets import sheet_reader
 from chassis.formats.spreadsheets.cells import folded
 from chassis.formats.spreadsheets.review import Choices, Review, list_open_doubts
@@ -20,7 +20,6 @@ from gateway.pages.offers.unread_cells import UnreadColumn, list_skipped_lines, 
 from gateway.pages.offers.unread_review import UnreadReview
 from onehall.contracts.listed_numbers import normalize_listed
 from onehall.contracts.questions.question import questions_of
-from onehall.contracts.responses.offers import MAX_ROWS, ListedItem, SheetRow
 
 MAX_LINES: Final = MAX_ROWS + 3_000
 """A printed list repeats its headings and totals on every page."""

@@ -12,7 +12,18 @@ from typing import Any, Final, NamedTuple
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.offers import MAX_UNREAD_SECTIONS, UNREAD_PAGE_SIZE, MatchedRow, ReviewedList
+from chassis.domain.responses.offers import (
+    BATCH_SIZE,
+    MAX_ROWS,
+    MAX_TITLE,
+    MAX_UNREAD_SECTIONS,
+    UNREAD_PAGE_SIZE,
+    ListedItem,
+    MatchedRow,
+    NewList,
+    ReviewedList,
+    SheetRow,
+)
 from chassis.formats.sandboxed_tables import read_tables
 from chassis.formats.spreadsheets.review import Choices, is_settled, list_open_doubts
 from chassis.formats.xlsx import workbooks
@@ -28,7 +39,6 @@ from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.responses.offers import BATCH_SIZE, MAX_ROWS, MAX_TITLE, ListedItem, NewList, SheetRow
 
 router = Router(prefix=f"{HERE}/new")
 

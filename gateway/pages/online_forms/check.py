@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.item_editing import Problem
 from chassis.domain.responses.paper_forms import PaperFormView
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.form_binding import BoundForm, Outcome, apply_post
@@ -19,7 +20,6 @@ from gateway.pages.online_forms.form_editing import FormEditing
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
-from onehall.contracts.responses.item_editing import Problem
 
 router = Router(prefix=PATH + "/{file:key}")
 

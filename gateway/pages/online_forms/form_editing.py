@@ -7,6 +7,7 @@ from typing import Any
 
 from chassis.domain.paper_forms.layout import Signature, Slot, Span
 from chassis.domain.paper_forms.proposal import Doubt, Part, Proposal, ProposedQuestion
+from chassis.domain.responses.item_editing import ItemDraft, Source
 from chassis.domain.responses.paper_forms import PaperFormView
 from chassis.formats.word.blank import BOX
 from gateway.i18n import Catalogue
@@ -16,7 +17,6 @@ from gateway.pages.online_forms import layout_edits
 from gateway.pages.online_forms.places import Places
 from gateway.pages.online_forms.proposals.proposer import propose_question
 from gateway.pages.online_forms.targets import Target, list_targets
-from onehall.contracts.responses.item_editing import ItemDraft, Source
 
 
 class FormEditing(Editing):

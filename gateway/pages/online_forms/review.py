@@ -9,6 +9,7 @@ from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.item_review import MAX_REASON
 from chassis.domain.responses.paper_forms import MAX_SERVICES, PaperFormView
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.fields import chinese
@@ -22,7 +23,6 @@ from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, rend
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, TextChanged
-from onehall.contracts.responses.item_review import MAX_REASON
 
 router = Router(prefix=PATH + "/{file:key}")
 

@@ -13,6 +13,7 @@ from urllib.parse import urlencode
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.licences import LicenceDraft
 from chassis.util import clock
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.review import RENEWAL
@@ -28,7 +29,6 @@ from onehall.contracts.errors import (
     ServiceUnavailable,
     TooManyDrafts,
 )
-from onehall.contracts.responses.licences import LicenceDraft
 
 router = Router(prefix="/certificates")
 

@@ -8,11 +8,11 @@ from functools import partial
 from typing import Final
 
 from chassis.domain.responses.granted_cases import GrantedRow, GrantedRows, PaidAccount
+from chassis.domain.responses.offers import Field
 from chassis.formats.xlsx.workbooks import Amount, Cell, Sheet
 from gateway.i18n import Catalogue
 from gateway.questions.answer_table import AnswerTable
 from gateway.questions.unconfirmed_warnings import describe_unconfirmed
-from onehall.contracts.responses.offers import Field
 
 _BEFORE_FIELDS: Final = ("kind", "unconfirmed", "case", "document", "issued-on", "revoked-on", "end-reason", "corrects")
 _AFTER_FIELDS: Final = (

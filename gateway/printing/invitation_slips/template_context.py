@@ -9,11 +9,11 @@ from typing import Any
 
 import segno
 
+from chassis.domain.responses.staff_invitations import Slip
 from chassis.util import clock
 from gateway import city
 from gateway.i18n import Catalogue
 from gateway.printing.typesetting import script_of
-from onehall.contracts.responses.staff_invitations import Slip
 
 
 def template_data(slips: Sequence[Slip], translate: Catalogue, base_url: str, zone: tzinfo) -> dict[str, Any]:

@@ -11,6 +11,7 @@ from chassis.domain.responses.case_file import CaseFile, QuestionThread, StaffFi
 from chassis.domain.responses.cases import CaseDetail, History, HistoryEntry
 from chassis.domain.responses.documents import AttachmentView
 from chassis.domain.responses.earlier_cases import EarlierCases
+from chassis.domain.responses.form_versions import AnswerChangeList
 from chassis.domain.responses.result_drafts import ResultDraft
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
@@ -25,7 +26,6 @@ from onehall.contracts.errors import (
     UnreadableForm,
 )
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
-from onehall.contracts.responses.form_versions import AnswerChangeList
 from services.cases.casework import earlier_cases, joint_case_file, offer_views, result_draft, second_attempts
 from services.cases.casework.action_handlers import list_offered_actions
 from services.cases.casework.action_options import load_options

@@ -6,10 +6,10 @@ from typing import Any, Final
 
 from chassis.domain.responses.case_file import CaseFile, LicenceRemovals
 from chassis.domain.responses.held_licences import HeldLicenceDetails, HeldLicenceView
+from chassis.domain.responses.licences import CaseLicence
 from onehall.contracts import access
 from onehall.contracts.authorization import may_file
 from onehall.contracts.questions import held_licence
-from onehall.contracts.responses.licences import CaseLicence
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core import access_log

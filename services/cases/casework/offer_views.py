@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.domain.responses.offers import ComparedOffer
-from onehall.contracts.responses.offers import Field, OfferView
+from chassis.domain.responses.offers import ComparedOffer, Field, OfferView
 from services.cases.casework.offer_approval import find_free_row
 from services.cases.casework.offer_names import compare_name
 from services.cases.catalogue.in_memory import ServiceItem

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import Counter
 
 from chassis.db.database import Session
+from chassis.domain.responses.launch_readiness import CatalogueReadiness
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
-from onehall.contracts.responses.launch_readiness import CatalogueReadiness
 from services.cases.catalogue import store
 from services.cases.catalogue.in_memory import Catalogue
 

@@ -9,9 +9,9 @@ from typing import Final
 
 from chassis.db import job_scheduler
 from chassis.domain.places import Hall
+from chassis.domain.responses.bookings import DAYS_AHEAD
 from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts.city import AffectedBookings
-from onehall.contracts.responses.bookings import DAYS_AHEAD
 from services.cases.city.booking_conflicts import ConflictFinder, load_visits
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.edit_context import Editing

@@ -6,8 +6,8 @@ from collections import Counter
 from datetime import datetime
 from typing import Final
 
-from onehall.contracts.responses.hall_board import Board, BoardCall, LineWait
-from onehall.contracts.responses.queue_tickets import TicketView
+from chassis.domain.responses.hall_board import Board, BoardCall, LineWait
+from chassis.domain.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import line_schedule, snapshot, tickets
 from services.cases.hall_queue.snapshot import Snapshot

@@ -9,11 +9,10 @@ from typing import Final
 from sqlalchemy import ColumnElement
 
 from chassis.domain.places import Hall
+from chassis.domain.responses.queue_tickets import TicketView
 from chassis.domain.working_days import LOCAL, day_of
-from onehall.contracts.authorization import is_represented_by
+from onehall.contracts.authorization import Principal, is_represented_by
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
-from onehall.contracts.responses.bookings import Principal
-from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import booking_parties, bookings, store, tickets
 from services.cases.hall_queue.forecast import LATE

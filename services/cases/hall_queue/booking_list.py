@@ -7,9 +7,9 @@ from collections.abc import Collection
 from sqlalchemy import select
 
 from chassis.domain.places import Hall
+from chassis.domain.responses.bookings import BookedDay, ExpectedVisit
 from chassis.domain.working_days import day_of
 from onehall.contracts.errors import NotFound, NotPermitted
-from onehall.contracts.responses.bookings import BookedDay, ExpectedVisit
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import booking_parties, booking_queries, bookings, store
 from services.cases.hall_queue.store import Ticket, hall_days, tickets

@@ -7,9 +7,9 @@ from datetime import datetime
 from functools import cache
 from typing import Final
 
+from chassis.domain.responses.bookings import BookedDocument, BookingNotice, NoticeSource
 from chassis.domain.working_days import LOCAL
 from onehall.contracts.errors import NotPermitted
-from onehall.contracts.responses.bookings import BookedDocument, BookingNotice, NoticeSource
 from services.cases.core import store as cases
 from services.cases.core.draft_access import parse_id
 from services.cases.core.transaction import Transaction

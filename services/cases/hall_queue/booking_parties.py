@@ -8,10 +8,10 @@ from typing import Final
 
 from sqlalchemy import text
 
+from chassis.domain.responses.bookings import MAX_CALLER_NAME, Caller
 from onehall.contracts import typed
-from onehall.contracts.authorization import Target, is_applicant, is_represented_by, may_file
+from onehall.contracts.authorization import Principal, Target, is_applicant, is_represented_by, may_file
 from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.responses.bookings import MAX_CALLER_NAME, Caller, Principal
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue.store import Ticket

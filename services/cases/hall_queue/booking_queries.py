@@ -6,10 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
 
-from chassis.domain.working_days import LOCAL, day_of
-from onehall.contracts.actors import OWN_CLIENTS
-from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.bookings import (
+from chassis.domain.responses.bookings import (
     BookedDocument,
     Booking,
     BookingDetail,
@@ -17,6 +14,9 @@ from onehall.contracts.responses.bookings import (
     OwnBooking,
     Principal,
 )
+from chassis.domain.working_days import LOCAL, day_of
+from onehall.contracts.actors import OWN_CLIENTS
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.core import draft_access
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction

@@ -10,10 +10,10 @@ from typing import Final
 from sqlalchemy import select
 
 from chassis.domain.places import Hall
+from chassis.domain.responses.bookings import DAYS_AHEAD, BookableItem, FreeTimes
 from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts.city import Line
 from onehall.contracts.region_code import RegionCode
-from onehall.contracts.responses.bookings import DAYS_AHEAD, BookableItem, FreeTimes
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.city.booking_conflicts import count_overlapping, list_serving_lines
 from services.cases.core.transaction import Transaction

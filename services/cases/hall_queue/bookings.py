@@ -8,11 +8,11 @@ from datetime import date, datetime, timedelta
 from typing import Final
 
 from chassis.db.database import Session
+from chassis.domain.responses.bookings import CODE_DIGITS, MAX_OPEN, Caller
 from chassis.domain.working_days import day_of
 from onehall.contracts.authorization import Target, is_applicant
 from onehall.contracts.city import BookingConflict
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.bookings import CODE_DIGITS, MAX_OPEN, Caller
 from services.cases.city import closed_days
 from services.cases.core.transaction import Transaction
 from services.cases.filing.drafts import store as drafts

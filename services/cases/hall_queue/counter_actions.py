@@ -9,10 +9,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, select, text
 
-from chassis.domain.working_days import day_of
-from onehall.contracts.actors import is_company
-from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
-from onehall.contracts.responses.queue_tickets import (
+from chassis.domain.responses.queue_tickets import (
     COUNTER_STATES,
     MAX_COUNTER,
     CalledBooking,
@@ -20,6 +17,9 @@ from onehall.contracts.responses.queue_tickets import (
     QueueView,
     VisitStart,
 )
+from chassis.domain.working_days import day_of
+from onehall.contracts.actors import is_company
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import booking_notifications, booking_parties, counter_states, forecast, store
 from services.cases.hall_queue.call_order import CallOrder, find_deleted_lines

@@ -11,8 +11,8 @@ from heapq import heapify, heappop, heappush
 from typing import Final, NamedTuple
 
 from chassis.domain.places import Hall
+from chassis.domain.responses.queue_tickets import Outlook
 from chassis.domain.working_days import Calendar
-from onehall.contracts.responses.queue_tickets import Outlook
 from services.cases.hall_queue import line_schedule
 from services.cases.hall_queue.call_order import CallOrder, find_deleted_lines
 from services.cases.hall_queue.store import Day, HallCounter, Ticket

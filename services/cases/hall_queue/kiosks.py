@@ -7,8 +7,8 @@ from typing import Final
 
 from sqlalchemy import text
 
+from chassis.domain.responses.hall_board import PairedKiosk
 from onehall.contracts.errors import NotFound
-from onehall.contracts.responses.hall_board import PairedKiosk
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue.tickets import require_clerk, require_issuer
 

@@ -8,8 +8,8 @@ from typing import Final
 from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.domain.responses.queue_tickets import OwnTicket
 from chassis.domain.working_days import start_of
-from onehall.contracts.responses.queue_tickets import OwnTicket
 from services.cases.hall_queue import booking_notifications, store
 from services.cases.hall_queue.store import counters, tickets
 

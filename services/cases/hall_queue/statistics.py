@@ -7,12 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.domain.working_days import day_of
-from chassis.messaging.event_history import after
-from onehall.contracts.city import serves
-from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
-from onehall.contracts.regions import significant
-from onehall.contracts.responses.hall_board import (
+from chassis.domain.responses.hall_board import (
     CounterView,
     HallFigures,
     HallWaits,
@@ -20,6 +15,11 @@ from onehall.contracts.responses.hall_board import (
     TicketFigures,
     UsualWait,
 )
+from chassis.domain.working_days import day_of
+from chassis.messaging.event_history import after
+from onehall.contracts.city import serves
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.regions import significant
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import board, line_schedule, snapshot
 

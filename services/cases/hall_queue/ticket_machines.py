@@ -8,11 +8,11 @@ from typing import Any, Final
 
 from chassis.db import rate_limits
 from chassis.domain.places import Hall
+from chassis.domain.responses.hall_board import BookedTime
+from chassis.domain.responses.queue_tickets import TicketView
 from chassis.domain.working_days import day_of
 from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, Fault, IdempotencyKeyReused, InvalidInput, NotFound
-from onehall.contracts.responses.hall_board import BookedTime
-from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.rate_limits import too_many
 from services.cases.hall_queue import booking_notifications, forecast, line_schedule, snapshot, store, tickets

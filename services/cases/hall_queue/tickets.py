@@ -6,10 +6,10 @@ from collections.abc import Callable
 from typing import Any, Final
 
 from chassis.domain.places import Hall
+from chassis.domain.responses.queue_tickets import TicketView
 from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import line_schedule, snapshot, store
 from services.cases.hall_queue.forecast import Wait

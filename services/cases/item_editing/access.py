@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from chassis.domain.responses.item_editing import Source
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_editing import Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.item_editing.store import as_json
 from services.cases.rules.workflow.states import OFFICER, SUPERVISOR

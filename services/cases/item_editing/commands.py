@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
+from chassis.domain.responses.item_editing import ItemDraft, Source
 from onehall.contracts.errors import TextChanged
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_editing import ItemDraft, Source
 from services.cases.casework.standard_texts.commands import discard_texts
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.core.transaction import Transaction

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from onehall.contracts.responses.item_editing import Source, Status
+from chassis.domain.responses.item_editing import Source, Status
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from chassis.domain.responses.item_editing import MAX_BYTES, MAX_DOCUMENTS, MAX_QUESTIONS, Source
 from onehall.contracts import region_code
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.responses.item_editing import MAX_BYTES, MAX_DOCUMENTS, MAX_QUESTIONS, Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.rules.validation import field_error, require_storable
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import cache
 from typing import Final
 
+from chassis.domain.responses.item_editing import BUNDLE, NewItemChoices, Source, new_code
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_editing import BUNDLE, NewItemChoices, Source, new_code
 from services.cases.casework.standard_texts.commands import copy_texts
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.links import store as link_store

@@ -7,7 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from onehall.contracts.responses.item_editing import OftenAbsent, Source
+from chassis.domain.responses.item_editing import OftenAbsent, Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.core.transaction import Transaction
 

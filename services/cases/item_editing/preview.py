@@ -9,8 +9,8 @@ from dataclasses import replace
 from typing import Any, Final, NotRequired, TypedDict
 
 from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.item_editing import Problem, Source
 from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.responses.item_editing import Problem, Source
 from services.cases.casework import case_file
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.links import store as link_store

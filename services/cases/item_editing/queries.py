@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from chassis.domain.document_name_detection import material_name
+from chassis.domain.responses.item_editing import ConfirmedLink, ItemDraft, Source
 from onehall.contracts.errors import NotFound
-from onehall.contracts.responses.item_editing import ConfirmedLink, ItemDraft, Source
 from services.cases.catalogue import document_kinds, imported_guide_store
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.links import store as link_store

@@ -10,7 +10,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from onehall.contracts.responses.item_editing import Source, Status
+from chassis.domain.responses.item_editing import Source, Status
 from services.cases.catalogue.source.compiler import list_regions
 from services.cases.item_editing.domain import Draft
 

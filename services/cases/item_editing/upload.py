@@ -6,8 +6,8 @@ from base64 import b64decode
 from pathlib import Path
 from typing import Final
 
+from chassis.domain.responses.item_editing import Source
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.responses.item_editing import Source
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.source import file_reader, file_validation

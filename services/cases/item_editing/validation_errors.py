@@ -8,8 +8,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
+from chassis.domain.responses.item_editing import Problem
 from chassis.util import yaml_files
-from onehall.contracts.responses.item_editing import Problem
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.item_defaults import defaults

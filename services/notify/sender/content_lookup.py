@@ -11,8 +11,8 @@ from collections.abc import Collection, Mapping, Set
 from dataclasses import asdict, dataclass, replace
 from typing import Protocol
 
+from chassis.domain.responses.bookings import BookingNotice
 from onehall.contracts import security
-from onehall.contracts.responses.bookings import BookingNotice
 from services.notify.account_rendering import (
     render_code,
     render_invitation,

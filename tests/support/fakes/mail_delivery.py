@@ -13,7 +13,7 @@ from typing import Any, cast
 from sqlalchemy import select, text
 
 from chassis.db.database import Database, Session
-from onehall.contracts.responses.bookings import BookingNotice
+from chassis.domain.responses.bookings import BookingNotice
 from services.notify import store
 from services.notify.channels.base import Provider
 from services.notify.channels.mail import Mail, MailSettings

@@ -12,9 +12,9 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from chassis.db.database import Database
+from chassis.domain.responses.bookings import BookingNotice
 from chassis.util import request_context
 from onehall.contracts.actors import Actor
-from onehall.contracts.responses.bookings import BookingNotice
 from services.notify import delivery_receipts, store
 from services.notify.channels.base import Message, NotSent, Receipt, Unreachable
 from services.notify.channels.letter import Letter

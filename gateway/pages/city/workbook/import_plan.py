@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Final, NotRequired, TypedDict
 
+from chassis.domain.responses.staff_import import StaffRow
 from chassis.formats.spreadsheets.review import Review
 from onehall.contracts.city import Directory, empty_directory
-from onehall.contracts.responses.staff_import import StaffRow
 
 _MAX_QUOTED: Final = 80
 

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any, Final, Protocol
 
+from chassis.domain.responses.staff_import import StaffDifference, StaffImportResult, StaffRow
 from chassis.formats.spreadsheets.review import Choices
 from gateway.pages.city.workbook import sandbox_tasks
 from gateway.pages.city.workbook.import_plan import Message, Plan, cell_of, is_undecided, message
@@ -20,7 +21,6 @@ from onehall.contracts.city import (
     InUse,
     empty_directory,
 )
-from onehall.contracts.responses.staff_import import StaffDifference, StaffImportResult, StaffRow
 
 DIRECTORY_RULE: Final = "directory:"
 """The beginning of a rule of `cases`, which has its own messages."""

@@ -6,7 +6,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-from onehall.contracts.responses.staff_import import MAX_ROWS
+from chassis.domain.responses.staff_import import MAX_ROWS
 
 MAX_REGIONS: Final = 200
 MAX_OFFICES: Final = 500

@@ -9,13 +9,13 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.domain import directory_errors, issuer_names
+from chassis.domain.responses.staff_import import MAX_ROWS, StaffDifference
 from gateway.i18n import Catalogue
 from gateway.pages.city.workbook import layout
 from gateway.pages.city.workbook.impact_report import describe_impact
 from gateway.pages.city.workbook.import_plan import Difference, Message, Plan
 from gateway.pages.city.workbook.importer import DIRECTORY_RULE, Review
 from onehall.contracts.city import Directory
-from onehall.contracts.responses.staff_import import MAX_ROWS, StaffDifference
 
 MAX_LISTED: Final = 100
 """How many entries or people of one kind of change are listed. All who would be disabled are."""

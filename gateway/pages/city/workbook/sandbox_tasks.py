@@ -12,13 +12,13 @@ import json
 from collections.abc import Sequence
 from typing import IO
 
+from chassis.domain.responses.staff_import import ListedStaff
 from chassis.formats import sandbox_runner, zip_validation
 from chassis.formats.errors import FileRefused
 from chassis.formats.spreadsheets.review import Choices
 from gateway.pages.city.workbook.import_plan import Plan, empty_plan, message
 from gateway.pages.city.workbook.layout import MAX_BYTES
 from onehall.contracts.city import CitySource, Directory, InUse
-from onehall.contracts.responses.staff_import import ListedStaff
 
 
 async def plan_of(

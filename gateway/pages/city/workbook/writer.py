@@ -9,12 +9,12 @@ from typing import Any, Final
 import xlsxwriter
 from xlsxwriter.utility import xl_col_to_name
 
+from chassis.domain.responses.staff_import import ListedStaff
 from chassis.formats.xlsx.writer_process import width_of
 from gateway.pages.city.workbook import cell_values, layout
 from gateway.pages.city.workbook.layout import LAYOUTS, Layout
 from gateway.pages.city.workbook.name_lookup import Entry, Names, name_of
 from onehall.contracts.city import Directory
-from onehall.contracts.responses.staff_import import ListedStaff
 
 Cells = dict[str, str]
 

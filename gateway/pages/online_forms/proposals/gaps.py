@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Final
 
+from chassis.domain.responses.item_editing import MAX_QUESTIONS
 from gateway.pages.online_forms.proposals.fields import Field, Line, Place
 from gateway.pages.online_forms.proposals.words import (
     MAX_LABEL,
@@ -17,7 +18,6 @@ from gateway.pages.online_forms.proposals.words import (
     split_choices,
     strip_notes,
 )
-from onehall.contracts.responses.item_editing import MAX_QUESTIONS
 
 SPACE: Final = r"[\s_]*+"
 RUN_START: Final = r"(?<![\s_])"

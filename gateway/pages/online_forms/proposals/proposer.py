@@ -9,6 +9,7 @@ from typing import Final
 
 from chassis.domain.paper_forms.layout import Layout, Slot
 from chassis.domain.paper_forms.proposal import Doubt, Part, Proposal, ProposedQuestion
+from chassis.domain.responses.item_editing import MAX_QUESTIONS
 from chassis.formats.word.blank import Blank, iter_paragraphs
 from gateway.pages.online_forms.proposals.contents import Contents, read_contents
 from gateway.pages.online_forms.proposals.fields import Field, Line, Place
@@ -23,7 +24,6 @@ from gateway.pages.online_forms.proposals.sources import is_exclusion_unclear, i
 from gateway.pages.online_forms.proposals.titles import make_distinct, name_fields
 from gateway.pages.online_forms.proposals.units import apply_table_units
 from gateway.pages.online_forms.proposals.words import MAX_LABEL, compact, make_title
-from onehall.contracts.responses.item_editing import MAX_QUESTIONS
 
 # a source takes 30 sections of 100 questions, and the service may have some of its own
 _MAX_ASKED_PARTS: Final = 20

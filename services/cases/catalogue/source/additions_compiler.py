@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
+from chassis.domain.responses.item_editing import MAX_DOCUMENTS, Source
 from onehall.contracts.files import PICTURES
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
-from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, Source
 from services.cases.catalogue.additions.model import ADDED_PHOTO, NO_ADDITIONS, Additions, ReadyForm
 from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.item_defaults import defaults

@@ -19,8 +19,8 @@ from types import MappingProxyType
 from typing import Any, Final
 
 from chassis.domain.question_kinds import KINDS
+from chassis.domain.responses.item_bundles import MIN_PARTS
 from chassis.util import yaml_files
-from onehall.contracts.responses.item_bundles import MIN_PARTS
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import WITHDRAWN

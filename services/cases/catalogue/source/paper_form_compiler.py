@@ -16,9 +16,9 @@ from typing import Any, Final
 
 from chassis.domain.document_name_detection import is_form, material_name
 from chassis.domain.question_kinds import OPERATIONS
+from chassis.domain.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Source
 from onehall.contracts.questions.conditional_documents import QUESTION
 from onehall.contracts.questions.conditions import ANY_OF
-from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Source
 from services.cases.catalogue.applicant_facts import (
     BIRTH_DATE,
     DOCUMENT,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from chassis.domain.responses.form_versions import AnswerChange
 from chassis.util.timestamps import time_view
-from onehall.contracts.responses.form_versions import AnswerChange
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import handler_id_masking
 from services.cases.core.form_versions import store

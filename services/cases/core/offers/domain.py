@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any, Final
 
+from chassis.domain.responses.offers import ListStatus, OfferState
 from onehall.contracts.actors import IN_PERSON, OWN_CLIENTS, Actor
-from onehall.contracts.responses.offers import ListStatus, OfferState
 
 UNPROVED: Final = "offer-unproved"
 USED: Final = "offer-used"

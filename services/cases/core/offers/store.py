@@ -12,8 +12,7 @@ from typing import Any, Final
 from sqlalchemy import Row, TextClause, text
 
 from chassis.db.database import Database, Session
-from chassis.domain.responses.offers import MatchedRow
-from onehall.contracts.responses.offers import BATCH_SIZE
+from chassis.domain.responses.offers import BATCH_SIZE, MatchedRow
 from services.cases.core.encryption import Ciphers
 from services.cases.core.offers.domain import UNPROVED, Entitlement, Offer
 from services.cases.core.transaction import Transaction

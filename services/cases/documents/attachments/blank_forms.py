@@ -9,10 +9,10 @@ import uuid
 from datetime import timedelta
 from typing import Any, Final, TypedDict
 
+from chassis.domain.responses.item_opening import ServiceForm
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MAX_BYTES, OFD
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_opening import ServiceForm
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.blank_forms import load_blank_forms, with_blank_forms
 from services.cases.catalogue.cooperative_yield import sliced

@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from itertools import count
 from typing import Any
 
+from chassis.domain.responses.licences import LicenceDraft
 from onehall.contracts.errors import ActionNotAllowed
 from onehall.contracts.questions import conditional_documents, held_licence
-from onehall.contracts.responses.licences import LicenceDraft
 from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction

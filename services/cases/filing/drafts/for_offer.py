@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from chassis.domain.for_whom import ACCOUNT
+from chassis.domain.responses.offers import OfferDraft, OwnOffers
 from onehall.contracts.errors import NotFound
-from onehall.contracts.responses.offers import OfferDraft, OwnOffers
 from services.cases.casework.offer_views import describe_offer
 from services.cases.core.offers import domain, matching
 from services.cases.core.transaction import Transaction

@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.domain.name_comparison import is_same_name
+from chassis.domain.responses.licence_changes import ChangeDraft, OutdatedLicence, OutdatedLicences, PreparedChanges
+from chassis.domain.responses.licences import FamilyService
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed, ItemNotOnline, NotPermitted, TooManyDrafts
 from onehall.contracts.questions import held_licence
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
-from onehall.contracts.responses.licence_changes import ChangeDraft, OutdatedLicence, OutdatedLicences, PreparedChanges
-from onehall.contracts.responses.licences import FamilyService
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.amendment_services import amendments_of
 from services.cases.catalogue.in_memory import ServiceItem

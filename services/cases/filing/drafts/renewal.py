@@ -8,11 +8,11 @@ from dataclasses import replace
 from itertools import count
 from typing import Any, Final
 
+from chassis.domain.responses.licences import LicenceDraft
 from chassis.domain.working_days import day_of
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed
 from onehall.contracts.questions import Form
-from onehall.contracts.responses.licences import LicenceDraft
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log

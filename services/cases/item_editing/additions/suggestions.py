@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from onehall.contracts.responses.item_opening import DepartmentItem
+from chassis.domain.responses.item_opening import DepartmentItem
 from services.cases.catalogue.family_proposals import is_named_as_record
 from services.cases.catalogue.form_library import propose_form
 from services.cases.catalogue.in_memory import Catalogue

@@ -7,8 +7,8 @@ from typing import Final
 
 from sqlalchemy import text
 
+from chassis.domain.responses.item_opening import DepartmentItem
 from onehall.contracts.automatic_approval import TrackRecord
-from onehall.contracts.responses.item_opening import DepartmentItem
 from services.cases.catalogue.automatic_approval import Automatic
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem

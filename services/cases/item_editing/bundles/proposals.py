@@ -8,8 +8,8 @@ from copy import deepcopy
 from dataclasses import asdict
 from typing import Final
 
+from chassis.domain.responses.item_editing import Source
 from onehall.contracts.questions import Form
-from onehall.contracts.responses.item_editing import Source
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Links

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from chassis.domain.responses.item_bundles import Bundle, BundleEntry, BundlePart
+from chassis.domain.responses.item_editing import Source
 from onehall.contracts.questions import Form
 from onehall.contracts.regions import is_within
-from onehall.contracts.responses.item_bundles import Bundle, BundleEntry, BundlePart
-from onehall.contracts.responses.item_editing import Source
 from services.cases.catalogue.joint_form import documents, matching
 from services.cases.catalogue.joint_form.renaming import PARTNERS, renamed_field
 from services.cases.catalogue.joint_parts import Part

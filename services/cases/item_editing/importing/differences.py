@@ -10,8 +10,7 @@ from typing import Any, Final, get_args
 
 from chassis.db import change_log
 from chassis.db.database import Session
-from chassis.domain.responses.guide_import import ServiceDifference, Versions, name_department
-from onehall.contracts.responses.guide_import import Kind
+from chassis.domain.responses.guide_import import Kind, ServiceDifference, Versions, name_department
 from services.cases.catalogue import import_withdrawal_store, listed_item_store, store, withdrawal
 from services.cases.catalogue.data_import.importer import ReadList
 from services.cases.catalogue.in_memory import Catalogue

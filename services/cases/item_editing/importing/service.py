@@ -16,11 +16,10 @@ from pathlib import Path
 from typing import Final
 
 from chassis.db.database import Session
-from chassis.domain.responses.guide_import import UploadedImport, UploadOptions, UploadReport
+from chassis.domain.responses.guide_import import Status, UploadedImport, UploadOptions, UploadReport
 from chassis.runtime.rpc import rpc
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.guide_import import Status
 from services.cases.core.base import CasesBase
 from services.cases.item_editing.importing import store
 from services.cases.item_editing.importing.named_list import require_list_name

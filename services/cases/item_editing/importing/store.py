@@ -9,8 +9,7 @@ from typing import Any
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
-from chassis.domain.responses.guide_import import ServiceDifference, UploadReport
-from onehall.contracts.responses.guide_import import ImportOptions, Status
+from chassis.domain.responses.guide_import import ImportOptions, ServiceDifference, Status, UploadReport
 
 _STATUS = (
     "CASE WHEN status IN ('checking', 'saving') AND heartbeat_at < now() - interval '1 minute'"

@@ -18,12 +18,11 @@ from sqlalchemy import Row
 
 from chassis.config import settings
 from chassis.db.database import Database
-from chassis.domain.responses.guide_import import UploadOptions, UploadReport
+from chassis.domain.responses.guide_import import Status, UploadOptions, UploadReport
 from chassis.formats.spreadsheets.table_reader import Table
 from chassis.formats.spreadsheets.transfer import load_table
 from chassis.util import clock
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.contracts.responses.guide_import import Status
 from services.cases.catalogue import cache
 from services.cases.catalogue.data_import.columns import read_mapping
 from services.cases.catalogue.data_import.report import BrokenList, Report

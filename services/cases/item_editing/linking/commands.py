@@ -12,11 +12,10 @@ from typing import Final
 
 from chassis.db import change_log
 from chassis.db.database import Database, Session
-from chassis.domain.responses.document_links import MAX_PART_NAME, MAX_PARTS
+from chassis.domain.responses.document_links import MAX_PART_NAME, MAX_PARTS, MAX_TYPE_NAME, LinksPublished
 from chassis.util import clock
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions.form import HOLDERS
-from onehall.contracts.responses.document_links import MAX_TYPE_NAME, LinksPublished
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.additions import store as additions_store
 from services.cases.catalogue.document_kinds import DocumentType

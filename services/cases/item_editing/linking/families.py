@@ -7,9 +7,9 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Final, cast
 
+from chassis.domain.responses.families import EFFECTS, Family, FamilyChanges, FamilyList, FamilyMember, MemberDetail
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.families import EFFECTS, Family, FamilyChanges, FamilyList, FamilyMember, MemberDetail
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.document_kinds import shipped
 from services.cases.catalogue.links import store

@@ -8,11 +8,10 @@ from dataclasses import dataclass, replace
 
 from chassis.db import change_log
 from chassis.db.database import Session
-from chassis.domain.responses.families import ONCE_PER
+from chassis.domain.responses.document_links import MAX_TYPE_NAME
+from chassis.domain.responses.families import EFFECTS, ONCE_PER, WITHOUT_DOCUMENT
 from chassis.util import clock
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.responses.document_links import MAX_TYPE_NAME
-from onehall.contracts.responses.families import EFFECTS, WITHOUT_DOCUMENT
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Link, Links, ResultLink, Target, normalize

@@ -11,8 +11,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.document_name_detection import material_name
-from chassis.domain.responses.families import WITHOUT_APPROVAL
-from onehall.contracts.responses.families import FamilyState
+from chassis.domain.responses.families import WITHOUT_APPROVAL, FamilyState
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.document_kinds import DocumentType
 from services.cases.catalogue.family_proposals import FamilyProposer

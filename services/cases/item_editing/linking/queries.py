@@ -7,11 +7,10 @@ from collections.abc import Sequence
 from typing import Final
 
 from chassis.db.database import Session
-from chassis.domain.responses.document_links import LinkPart
+from chassis.domain.responses.document_links import LinkDetail, LinkedService, LinkGroup, LinkList, LinkPart, LinkRow
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.document_links import LinkDetail, LinkedService, LinkGroup, LinkList, LinkRow
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Links, normalize
 from services.cases.core.transaction import Transaction

@@ -6,8 +6,8 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Final
 
+from chassis.domain.responses.document_links import LinkedService, LinkReport, ReportedMaterial
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.document_links import LinkedService, LinkReport, ReportedMaterial
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.links.circles import find_circles
 from services.cases.catalogue.links.questionable_names import is_committee_proof, is_discontinued

@@ -7,9 +7,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from functools import cache
 
-from chassis.domain.responses.document_links import LinkSituation
+from chassis.domain.responses.document_links import LinkSituation, LinkState
 from onehall.contracts.questions.form import BUSINESS_LICENCE, ID_CARD
-from onehall.contracts.responses.document_links import LinkState
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Link, Links, ServiceContext, Target, normalize
 from services.cases.catalogue.links.proposals import Proposal, Proposer

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from chassis.domain.responses.document_links import LinksPublished
 from chassis.runtime.rpc import rpc
-from onehall.contracts.responses.document_links import LinksPublished
 from services.cases.catalogue.cooperative_yield import let_others_run
 from services.cases.catalogue.links import store
 from services.cases.core.base import CasesBase, rpc_in_transaction

@@ -8,9 +8,7 @@ from typing import Any, Final
 
 from chassis.domain.audit_log import DataAccess, Viewer, record_all
 from chassis.domain.for_whom import ACCOUNT, BANK, HOLDER
-from onehall.contracts import access as accesses
-from onehall.contracts.events import DataViewed
-from onehall.contracts.responses.offers import (
+from chassis.domain.responses.offers import (
     BATCH_SIZE,
     ExportedRow,
     Field,
@@ -20,6 +18,8 @@ from onehall.contracts.responses.offers import (
     OfferLists,
     OfferRow,
 )
+from onehall.contracts import access as accesses
+from onehall.contracts.events import DataViewed
 from services.cases.casework.offer_views import describe_listed
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem

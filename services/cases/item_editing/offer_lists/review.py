@@ -9,10 +9,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Final, Literal
 
-from chassis.domain.responses.offers import GrantGroup, ListReview, OtherName, Ticks
+from chassis.domain.responses.offers import BATCH_SIZE, GrantGroup, ListReview, OtherName, Ticks
 from onehall.contracts.errors import ActionNotAllowed
 from onehall.contracts.identity_verification import Comparison
-from onehall.contracts.responses.offers import BATCH_SIZE
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.core.holdings.domain import Holder, Holdings
 from services.cases.core.holdings.queries import load_holdings

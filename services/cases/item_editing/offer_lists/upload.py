@@ -9,11 +9,22 @@ from decimal import Decimal
 from typing import Any, Final
 
 from chassis.db import job_scheduler
-from chassis.domain.responses.offers import MAX_UNREAD_SECTIONS, UNREAD_PAGE_SIZE, MatchedRow, ReviewedList, UnreadPage
+from chassis.domain.responses.offers import (
+    BATCH_SIZE,
+    MAX_DAYS,
+    MAX_ROWS,
+    MAX_TITLE,
+    MAX_UNREAD_SECTIONS,
+    UNREAD_PAGE_SIZE,
+    MatchedRow,
+    NewList,
+    ReviewedList,
+    SheetRow,
+    UnreadPage,
+)
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from onehall.contracts.listed_numbers import normalize_listed
-from onehall.contracts.responses.offers import BATCH_SIZE, MAX_DAYS, MAX_ROWS, MAX_TITLE, NewList, SheetRow
 from services.cases.casework.offer_amounts import grants_nothing
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem

@@ -12,13 +12,13 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.department_filter import Competence
+from chassis.domain.responses.item_opening import DepartmentItem, Doubt, State
 from chassis.domain.responses.office_gaps import AWAITS_OFFICE, IncompleteOffice, ItemsWithOfficeGaps
 from onehall.contracts import automatic_approval
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import office_code
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_opening import DepartmentItem, Doubt, State
 from services.cases.catalogue import store
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.home_page import count_filings

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Final
 
+from chassis.domain.responses.item_opening import ItemsChanged
 from chassis.runtime.rpc import rpc
 from onehall.contracts.errors import InvalidInput, NotFound
-from onehall.contracts.responses.item_opening import ItemsChanged
 from services.cases.catalogue.cooperative_yield import let_others_run
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.city.cross_region.office_gaps import find_gap

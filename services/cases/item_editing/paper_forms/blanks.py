@@ -10,11 +10,11 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.domain.responses import LanguageText
+from chassis.domain.responses.item_editing import Source
 from chassis.domain.responses.paper_forms import FormAction, FormState
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_editing import Source
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.paper_forms import store as form_store

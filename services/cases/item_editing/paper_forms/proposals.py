@@ -9,9 +9,9 @@ from pydantic import ValidationError
 
 from chassis.domain.paper_forms.layout import Layout, Signature
 from chassis.domain.paper_forms.proposal import Proposal
+from chassis.domain.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Problem, Source
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions.conditions import ANY_OF
-from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Problem, Source
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.paper_forms.layout_store import hash_layout

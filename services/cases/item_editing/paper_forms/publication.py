@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from chassis.domain.responses import LanguageText
-from onehall.contracts.responses.item_editing import Source
+from chassis.domain.responses.item_editing import Source
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.errors import BrokenCatalogue

@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from dataclasses import asdict, replace
 
 from chassis.db import change_log
+from chassis.domain.responses.item_bundles import BundleAgreement, Text
 from onehall.contracts.errors import NotFound, NotPermitted, TextChanged
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_bundles import BundleAgreement, Text
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.core.transaction import Transaction

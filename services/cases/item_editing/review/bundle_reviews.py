@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from typing import Any
 
+from chassis.domain.responses.item_editing import Source
 from onehall.contracts.questions import Form
-from onehall.contracts.responses.item_editing import Source
 from services.cases.catalogue.question_meaning import list_changed
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.core.transaction import Transaction

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from chassis.domain.responses.item_editing import Source
+from chassis.domain.responses.item_review import ChangedAnswers, ChangedQuestion
 from onehall.contracts.questions import Question
-from onehall.contracts.responses.item_editing import Source
-from onehall.contracts.responses.item_review import ChangedAnswers, ChangedQuestion
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.question_meaning import REWORDED, leads_to_current_text, list_changed
 from services.cases.core.transaction import Transaction

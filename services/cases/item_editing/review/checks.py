@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterator, Sequence
 
-from onehall.contracts.responses.item_editing import Problem, Source
+from chassis.domain.responses.item_editing import Problem, Source
 from services.cases.catalogue import backward_compatibility
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError

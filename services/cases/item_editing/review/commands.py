@@ -12,13 +12,13 @@ from datetime import date
 from typing import Final
 
 from chassis.db import change_log, job_scheduler
+from chassis.domain.responses.item_editing import Problem, Status
+from chassis.domain.responses.item_review import MAX_DAYS_AHEAD, MAX_REASON
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
 from onehall.contracts import typed
 from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
 from onehall.contracts.events import ItemReviewEnded, ItemReviewWanted
-from onehall.contracts.responses.item_editing import Problem, Status
-from onehall.contracts.responses.item_review import MAX_DAYS_AHEAD, MAX_REASON
 from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.errors import BrokenCatalogue

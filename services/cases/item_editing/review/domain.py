@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from onehall.contracts.responses.item_editing import Problem
+from chassis.domain.responses.item_editing import Problem
 from services.cases.item_editing.domain import Draft
 
 

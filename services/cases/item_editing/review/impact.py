@@ -9,9 +9,9 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.domain.responses.item_review import Impact
 from chassis.domain.working_days import day_of
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_review import Impact
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.forms import loader as form_loader

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from onehall.contracts.errors import NotFound, NotPermitted
-from onehall.contracts.responses.item_editing import Problem
-from onehall.contracts.responses.item_review import (
+from chassis.domain.responses.item_editing import Problem
+from chassis.domain.responses.item_review import (
     ChangedGuide,
     Comparison,
     Description,
@@ -15,6 +14,7 @@ from onehall.contracts.responses.item_review import (
     Names,
     ScheduledChange,
 )
+from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue

@@ -11,7 +11,7 @@ from dataclasses import asdict, replace
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from onehall.contracts.responses.item_editing import Problem
+from chassis.domain.responses.item_editing import Problem
 from services.cases.catalogue.source.three_way_merge import merge
 from services.cases.catalogue.validation.error_messages import localize
 from services.cases.core.transaction import Transaction

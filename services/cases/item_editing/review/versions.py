@@ -7,9 +7,9 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db import change_log
+from chassis.domain.responses.item_review import ItemVersion, ItemVersions
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_review import ItemVersion, ItemVersions
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue import withdrawal
 from services.cases.catalogue.errors import BrokenCatalogue

@@ -8,8 +8,8 @@ from datetime import date
 from typing import Final
 
 from chassis.domain.responses.granted_cases import GrantedPayment, GrantedRow, PaidAccount, RowKind
+from chassis.domain.responses.offers import Field
 from onehall.contracts.collection import OUTCOMES
-from onehall.contracts.responses.offers import Field
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.scope import may_pay
 from services.cases.core.store import LoadedCase

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any, Final
 
+from chassis.domain.responses.offers import OFFER
+from chassis.domain.responses.tasks import QUESTION, STEP
 from onehall.contracts.collection import NOTHING_TO_COLLECT
-from onehall.contracts.responses.offers import OFFER
-from onehall.contracts.responses.tasks import QUESTION, STEP
 from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import clerk_reach

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from onehall.contracts.responses.offers import OFFER
-from onehall.contracts.responses.tasks import CORRECT, QUESTION, STEP, SUPPLY
+from chassis.domain.responses.offers import OFFER
+from chassis.domain.responses.tasks import CORRECT, QUESTION, STEP, SUPPLY
 
 EVIDENCE: Final = "evidence"
 """A document was fetched, and the person has to check it before the office may see it."""

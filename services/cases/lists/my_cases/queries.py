@@ -8,14 +8,13 @@ from datetime import date, datetime, timedelta
 from typing import Any, Final
 
 from chassis.domain.responses.cases import CaseRow, CasesByState, FirstCases, Overview
+from chassis.domain.responses.tasks import MemberScope
 from chassis.domain.working_days import day_of
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
-from onehall.contracts.authorization import may_file
+from onehall.contracts.authorization import Principal, may_file
 from onehall.contracts.collection import NOTHING_TO_COLLECT, list_ways
 from onehall.contracts.errors import NotPermitted
-from onehall.contracts.responses.bookings import Principal
-from onehall.contracts.responses.tasks import MemberScope
 from services.cases.casework import joint_case_file
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import Catalogue

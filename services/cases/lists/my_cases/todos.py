@@ -6,12 +6,12 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Any
 
+from chassis.domain.responses.offers import OFFER
+from chassis.domain.responses.tasks import CORRECT, STEP, SUPPLY, CompanyTasks, MemberScope
 from chassis.domain.working_days import day_of
 from onehall.contracts.actors import OWN_CLIENTS, Mandate, is_company
 from onehall.contracts.authorization import Target, is_in_scope
 from onehall.contracts.errors import NotPermitted
-from onehall.contracts.responses.offers import OFFER
-from onehall.contracts.responses.tasks import CORRECT, STEP, SUPPLY, CompanyTasks, MemberScope
 from services.cases.casework.progress import store as progress
 from services.cases.casework.progress.views import missing_names
 from services.cases.core.authorization_sql import Scope

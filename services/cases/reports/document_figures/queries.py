@@ -6,9 +6,9 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
+from chassis.domain.responses.document_figures import DocumentCounts, DocumentFigures
 from chassis.domain.small_count_suppression import Suppression
 from onehall.contracts.regions import code_prefix
-from onehall.contracts.responses.document_figures import DocumentCounts, DocumentFigures
 from services.cases.city.code_labels import get_names
 from services.cases.core.transaction import Transaction
 

@@ -10,9 +10,9 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Final
 
+from chassis.domain.responses.form_versions import AnswersSince
 from onehall.contracts.events import CaseCorrected, CaseFormCorrected, CaseSupplied
 from onehall.contracts.questions import Form
-from onehall.contracts.responses.form_versions import AnswersSince
 
 CORRECTIONS: Final = (CaseCorrected.type, CaseSupplied.type, CaseFormCorrected.type)
 CHANGED: Final = "changed_answers"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from onehall.contracts.responses.tasks import CORRECT, QUESTION, STEP, SUPPLY, Task
+from chassis.domain.responses.tasks import CORRECT, QUESTION, STEP, SUPPLY, Task
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import (
     ASKED,

@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Final
 
+from chassis.domain.responses.companies import HANDLER, MANAGER, MAX_ADDRESS, MAX_ITEMS, MAX_NAME, REPRESENTATIVE
 from onehall.contracts import typed
 from onehall.contracts.actors import MANDATE
 from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.filters import is_part
-from onehall.contracts.responses.companies import HANDLER, MANAGER, MAX_ADDRESS, MAX_ITEMS, MAX_NAME, REPRESENTATIVE
 from services.identity.core.text_validation import is_name
 
 TOKEN_TYPE: Final = "urn:onehall:params:oauth:token-type:membership"  # noqa: S105 (the name of a kind)

@@ -11,13 +11,13 @@ from dataclasses import replace
 from datetime import datetime
 
 from chassis.domain.confirmed_warnings import require_confirmed
+from chassis.domain.responses.companies import MANAGER, MAX_COMPANIES, MAX_MANAGERS, MAX_MEMBERS, REPRESENTATIVE
 from chassis.messaging import outbox
 from onehall.contracts import typed
 from onehall.contracts.action_warnings import ONLY_REPRESENTATIVE
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
 from onehall.contracts.events import CompanyMembersChanged
 from onehall.contracts.events.companies import REJOINS
-from onehall.contracts.responses.companies import MANAGER, MAX_COMPANIES, MAX_MANAGERS, MAX_MEMBERS, REPRESENTATIVE
 from services.identity.authentication.auth_factors.sign_in_methods import require_not_refused
 from services.identity.core import store as identity_store
 from services.identity.core.assurance import CHECKED

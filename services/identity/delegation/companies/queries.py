@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from onehall.contracts.responses.companies import HANDLER, CompanyView, Member, Membership, Memberships
+from chassis.domain.responses.companies import HANDLER, CompanyView, Member, Membership, Memberships
 from services.identity.authentication.counter_presence.domain import CLERK
 from services.identity.core.audit_log.queries import list_page
 from services.identity.core.transaction import Transaction

@@ -6,10 +6,10 @@ from __future__ import annotations
 import uuid
 from dataclasses import replace
 
+from chassis.domain.responses.companies import REPRESENTATIVE, CompanyFacts, Confirmation, LicenceChange
 from onehall.contracts import access
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.events.companies import REJOINS
-from onehall.contracts.responses.companies import REPRESENTATIVE, CompanyFacts, Confirmation, LicenceChange
 from services.identity.authentication.counter_presence.domain import CLERK, ID_NUMBER
 from services.identity.core.assurance import COUNTER
 from services.identity.core.audit_log.commands import record_action

@@ -5,10 +5,10 @@ from __future__ import annotations
 from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.domain.responses.companies import Memberships
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from chassis.util import clock
-from onehall.contracts.responses.companies import Memberships
 from services.identity.core.base import IdentityBase, rpc_in_transaction
 from services.identity.delegation.companies import members, postal_address, queries, representatives
 from services.identity.delegation.companies.announcement import announce_existing

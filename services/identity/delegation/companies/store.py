@@ -12,9 +12,9 @@ from typing import Any, Final
 from sqlalchemy import Row, Select, any_, delete, func, insert, select, text, update
 
 from chassis.db.database import Session
+from chassis.domain.responses.companies import MAX_COMPANIES, REPRESENTATIVE, CompanyFacts
 from onehall.contracts.actors import COMPANY_PREFIX
 from onehall.contracts.identity_verification import Verification
-from onehall.contracts.responses.companies import MAX_COMPANIES, REPRESENTATIVE, CompanyFacts
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import IN_PERSON

@@ -12,7 +12,7 @@ from sqlalchemy import delete, insert, or_, select, text, update
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from onehall.contracts.responses.companies import MAX_COMPANIES
+from chassis.domain.responses.companies import MAX_COMPANIES
 from services.identity.core import tables
 from services.identity.core.assurance import CHECKED
 from services.identity.core.identifiers.domain import PHONE

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from onehall.contracts.responses.launch_readiness import StaffReadiness
+from chassis.domain.responses.launch_readiness import StaffReadiness
 from services.identity.core.accounts.roles import require_operator
 from services.identity.core.transaction import Transaction
 from services.identity.people.initial_setup import store

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from chassis.domain.responses.launch_readiness import StaffReadiness
 from chassis.runtime.rpc import rpc
-from onehall.contracts.responses.launch_readiness import StaffReadiness
 from services.identity.authentication.upstreams import verifying_logins
 from services.identity.core.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.people.initial_setup import commands, queries

@@ -12,10 +12,10 @@ from typing import Final
 
 from sqlalchemy import text as sql
 
+from chassis.domain.responses.companies import MAX_NAME
 from onehall.contracts import access, typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
-from onehall.contracts.responses.companies import MAX_NAME
 from services.identity.core.accounts.roles import CLERK, OFFICER
 from services.identity.core.audit_log.commands import record_action
 from services.identity.core.audit_log.domain import DataAccess

@@ -8,9 +8,10 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.domain.name_comparison import is_same_name, name_key
+from chassis.domain.responses.bookings import CardHolder, VisitorNames
 from onehall.contracts.actors import is_company
+from onehall.contracts.authorization import Principal
 from onehall.contracts.errors import InvalidInput, NotPermitted
-from onehall.contracts.responses.bookings import CardHolder, Principal, VisitorNames
 from services.identity.authentication.counter_presence.domain import mask_name
 from services.identity.core.accounts.roles import CLERK
 from services.identity.core.rate_limits import limiter

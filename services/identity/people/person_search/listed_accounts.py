@@ -8,10 +8,10 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.domain.name_comparison import is_same_name
+from chassis.domain.responses.offers import BATCH_SIZE
 from onehall.contracts import access, identity_documents
 from onehall.contracts.actors import IN_PERSON
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
-from onehall.contracts.responses.offers import BATCH_SIZE
 from services.identity.core.accounts.roles import OFFICER
 from services.identity.core.audit_log.commands import record_accesses
 from services.identity.core.audit_log.domain import DataAccess

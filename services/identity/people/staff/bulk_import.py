@@ -14,9 +14,7 @@ from dataclasses import asdict, dataclass, field, replace
 
 from chassis.db.database import Session
 from chassis.domain.name_comparison import is_same_name
-from onehall.contracts.city import PostCount
-from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.responses.staff_import import (
+from chassis.domain.responses.staff_import import (
     MAX_ROWS,
     StaffDifference,
     StaffError,
@@ -25,6 +23,8 @@ from onehall.contracts.responses.staff_import import (
     StaffNote,
     StaffRow,
 )
+from onehall.contracts.city import PostCount
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason
 from services.identity.core import store as identity_store

@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from chassis.domain.name_comparison import is_same_name, name_key
-from onehall.contracts.responses.staff_import import StaffError
+from chassis.domain.responses.staff_import import StaffError
 from services.identity.core.accounts.roles import LEADER, PROTECTED_ROLES, Post
 from services.identity.core.identifiers.domain import EMAIL, PHONE
 from services.identity.core.identifiers.vault import Vault

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from chassis.domain.name_comparison import is_same_name, name_key
+from chassis.domain.responses.staff_import import StaffError, StaffField, StaffRow, StaffRule
 from onehall.contracts import typed
-from onehall.contracts.responses.staff_import import StaffError, StaffField, StaffRow, StaffRule
 from services.identity.core.accounts.domain import MAX_USERNAME, normalize_username
 from services.identity.core.accounts.roles import LEADER, PROTECTED_ROLES, Post, in_order, staff_errors
 from services.identity.core.identifiers.domain import EMAIL, PHONE, Particulars, index_key, normalize

@@ -12,11 +12,11 @@ import uuid
 from collections.abc import Collection
 from datetime import timedelta
 
+from chassis.domain.responses.staff_invitations import INVITATION_DAYS, MAX_SLIPS, Slip
 from chassis.messaging import outbox
 from onehall.contracts import security
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.events import SecurityChanged
-from onehall.contracts.responses.staff_invitations import INVITATION_DAYS, MAX_SLIPS, Slip
 from services.identity.authentication.otp.domain import CHANNEL_OF
 from services.identity.core.transaction import Transaction
 from services.identity.people.account_recovery.domain import OPERATOR

@@ -7,12 +7,12 @@ from datetime import datetime
 from typing import Any
 
 from chassis.db.database import Session
+from chassis.domain.responses.staff_import import SHEET_ROLES, ListedStaff
+from chassis.domain.responses.staff_invitations import InvitedCount
 from onehall.contracts import access
 from onehall.contracts.actors import ARCHIVE_SCOPE, STAFF_ROLES
 from onehall.contracts.city import InUse, PostCount
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.staff_import import SHEET_ROLES, ListedStaff
-from onehall.contracts.responses.staff_invitations import InvitedCount
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.accounts.roles import OFFICER, OPERATOR
 from services.identity.core.audit_log.commands import record_access

@@ -9,13 +9,13 @@ from typing import Any
 from chassis.db import change_log
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.domain.responses.staff_import import ListedStaff, StaffImportResult, StaffRow
+from chassis.domain.responses.staff_invitations import InvitedCount, Slip
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
 from onehall.contracts.city import InUse
 from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.responses.staff_import import ListedStaff, StaffImportResult, StaffRow
-from onehall.contracts.responses.staff_invitations import InvitedCount, Slip
 from services.identity.core.accounts.roles import require_operator
 from services.identity.core.base import IdentityBase, rpc_in_transaction
 from services.identity.core.secret_forms import require_first_use

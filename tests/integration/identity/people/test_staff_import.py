@@ -6,10 +6,10 @@ import json
 import pytest
 from sqlalchemy import text
 
+from chassis.domain.responses.staff_import import MAX_ROWS
 from chassis.util import request_context
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, TooManyAttempts
-from onehall.contracts.responses.staff_import import MAX_ROWS
 from services.identity.authentication.security_notices.queries import get_security_notices
 from services.identity.authentication.sessions.queries import require_owner
 from services.identity.core.rate_limits.domain import RECOVERY_IP

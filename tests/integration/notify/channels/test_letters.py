@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 
 from chassis.db.database import Database
+from chassis.domain.responses.bookings import BookingNotice
 from chassis.domain.working_days import LOCAL, WEEKDAYS
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.bookings import BookingNotice
 from services.notify import delivery_tracking, store
 from services.notify.channels.letter import Letter
 from services.notify.contact_and_case_client import Contact

@@ -7,12 +7,12 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from chassis.domain.question_kinds import get_field_kind
+from chassis.domain.responses.licences import LicenceChoices
 from onehall.contracts import access
 from onehall.contracts.actors import OWN_CLIENTS, Actor
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.questions import held_licence
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
-from onehall.contracts.responses.licences import LicenceChoices
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT, Effect

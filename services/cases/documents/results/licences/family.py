@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from chassis.domain.responses.licences import FamilyService
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.questions.conditional_documents import form_of
 from onehall.contracts.regions import nearest
-from onehall.contracts.responses.licences import FamilyService
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.domain.name_comparison import is_same_name
-from onehall.contracts.responses.licence_changes import ChangedFact
+from chassis.domain.responses.licence_changes import ChangedFact
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store as filers

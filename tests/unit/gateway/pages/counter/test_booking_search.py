@@ -2,8 +2,8 @@
 
 import pytest
 
+from chassis.domain.responses.bookings import Caller
 from gateway.pages.counter.booking_list import _is_caller
-from onehall.contracts.responses.bookings import Caller
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import get_args
 
+from chassis.domain.responses.item_opening import State
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.responses.item_opening import State
 from tests.support.gateway.sessions import signed_in
 
 SUPERVISOR = ["officer", "supervisor"]

@@ -8,12 +8,12 @@ from typing import get_args
 import pytest
 from openpyxl import load_workbook
 
+from chassis.domain.responses.staff_import import StaffField
 from gateway.i18n import CATALOGUES
 from gateway.pages.city.workbook import directory_diff, layout, writer
 from gateway.pages.city.workbook.importer import Review
 from gateway.pages.city.workbook.report import report_of
 from onehall.contracts.city import empty_directory
-from onehall.contracts.responses.staff_import import StaffField
 from tests.support.factories.city_workbooks import SHEETS, saved, workbook
 from tests.support.repository import find_files
 

@@ -2,8 +2,8 @@
 
 from typing import Literal, NotRequired, TypedDict
 
+from chassis.domain.responses.item_editing import Status
 from onehall.contracts import automatic_approval
-from onehall.contracts.responses.item_editing import Status
 
 State = Literal["guide", "no-documents", "missing-limit", "no-source", "open", "long-form", "part", "withdrawn", "new"]
 """A `guide` can be opened, and one with `no-documents` only singly. An `open` item can be closed, unless it is written

@@ -3,7 +3,7 @@
 import secrets
 from typing import Any, Final, Literal, NotRequired, TypedDict
 
-from onehall.contracts.responses.item_bundles import Bundle
+from chassis.domain.responses.item_bundles import Bundle
 
 MAX_QUESTIONS: Final = 200
 MAX_DOCUMENTS: Final = 50

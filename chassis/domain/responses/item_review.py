@@ -2,8 +2,8 @@
 
 from typing import Any, Final, NotRequired, TypedDict
 
+from chassis.domain.responses.item_editing import ItemDraft, Problem
 from onehall.contracts.automatic_approval import Rehearsal
-from onehall.contracts.responses.item_editing import ItemDraft, Problem
 
 MAX_REASON: Final = 500
 MAX_DAYS_AHEAD: Final = 366

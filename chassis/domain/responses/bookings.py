@@ -4,20 +4,13 @@ from __future__ import annotations
 
 from typing import Any, Final, TypedDict
 
+from onehall.contracts.authorization import Principal
 from onehall.contracts.city import Text
 
 DAYS_AHEAD: Final = 14
 MAX_OPEN: Final = 3
 CODE_DIGITS: Final = 10
 MAX_CALLER_NAME: Final = 50
-
-
-class Principal(TypedDict):
-    """A person or company for whom somebody may act now. With neither `items` nor `case`, they may in everything."""
-
-    account: str
-    items: list[str]
-    case: str | None
 
 
 class CardHolder(TypedDict):

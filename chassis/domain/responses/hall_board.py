@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Annotated, TypedDict
 
-from onehall.contracts.responses.queue_tickets import Outlook
+from chassis.domain.responses.queue_tickets import Outlook
 
 
 class BoardCall(TypedDict):
