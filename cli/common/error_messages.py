@@ -45,7 +45,6 @@ _RULES = {
     "owner": "{value} cannot be used: write small letters, digits and -, and not the name of a department",
     "address": "{value} cannot be used: the address needs https and a host, may have a path, and has no user name",
     "listsOfGovernment": "{value} is no department; only a department's register or a --library gives lists",
-    "listsAfterUpgrade": "lists need a finished upgrade; run `onehall upgrade finish` first",
     "otherRegister": "{value} is taken: evidence and records need separate entries, which may have the same URL",
     "oneRegister": "the register {value} has this type already; end or change that register first",
     "regionCode": "{value} is no code of a region; write its six digits",

@@ -71,7 +71,5 @@ class ErasureView(TypedDict):
 
 class Erasures(TypedDict):
     case: CaseView
-    is_available: bool
-    """Version skew with 0.9: its gateway reads this. It is always true."""
     targets: list[TargetView]
     erasures: list[ErasureView]

@@ -17,11 +17,9 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.crypto.encryption import DataCipher
-from chassis.db import feature_gates
 from chassis.db.database import Database, Session
 from chassis.db.prepared_statements import Prepared
 from chassis.util import clock
-from onehall.contracts.release import VERSION
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.encryption import AnswerHashes, Ciphers
 from services.cases.core.for_whom import store as for_whom_store
@@ -148,13 +146,10 @@ class FormIndex:
         since checking a million cases takes seconds.
         """
         read = {} if read is None else read
-        with database.transaction() as session:
-            # Version skew with 0.9: until then, its replicas may index the older cases again by its own rules
-            is_alone = feature_gates.is_finished(session, VERSION)
         count = 0
         for rule in rules:
             accepted = [f"{key}.{rule.version}" for key in keys or ciphers.answers.ids]
-            cursor = " ".join((rule.item.code, *accepted, str(is_alone)))
+            cursor = " ".join((rule.item.code, *accepted))
             # a transaction that was open at midnight may still file a case with yesterday's number
             yesterday = f"{filing_day(clock.now()) - timedelta(days=1):%Y%m%d}"
             done, is_all = self._backfill_item(database, ciphers, rule, accepted, read.get(cursor, ""))

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
-from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
 
@@ -19,8 +17,3 @@ def require_eraser(actor: Actor, case: Case) -> None:
     roles.require_visible(actor, case)
     if not may_erase(actor, case):
         raise NotPermitted("erase")
-
-
-def is_upgraded(tx: Transaction) -> bool:
-    """Version skew with 0.9: it would reuse an erased answer, and knows neither the new places nor the notification."""
-    return feature_gates.is_finished(tx.session, "1.0.0")

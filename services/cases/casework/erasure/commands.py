@@ -11,7 +11,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import SECOND_OFFICER, ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from onehall.contracts.events import ContentErased
 from services.cases.casework.erasure import own_systems, store
-from services.cases.casework.erasure.access import is_upgraded, require_eraser
+from services.cases.casework.erasure.access import require_eraser
 from services.cases.casework.erasure.files import FileTarget, list_files
 from services.cases.casework.erasure.store import Erasure
 from services.cases.casework.erasure.texts import TextTarget, erase_text, list_texts
@@ -139,8 +139,7 @@ def _record_gap(tx: Transaction, case: Case, agreed: Erasure, actor: Actor) -> N
         locking_and_history.add_history_entry(
             tx, case, ContentErased, actor, None, reason=agreed.reason, erased=agreed.place, **facts
         )
-    if is_upgraded(tx):
-        own_systems.notify_supervisors(tx, case, has_event=not agreed.place["is_internal"])
+    own_systems.notify_supervisors(tx, case, has_event=not agreed.place["is_internal"])
 
 
 def _drop(tx: Transaction, request: Erasure) -> None:

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 
 from chassis.domain.responses.erasures import ErasurePlace
 from chassis.util.timestamps import time_view
-from services.cases.casework.erasure.access import is_upgraded
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core.joint_parts import store as joint_store
 from services.cases.core.joint_parts.domain import Part
@@ -58,16 +57,15 @@ def list_files(tx: Transaction, case: Case) -> list[FileTarget]:
         attached = store.list_of_case(tx.session, tx.ciphers.files, case.number)
     issued = [result for result, _ in results.list_of_cases(tx.session, tx.ciphers.results, numbers)]
     printed_in = _list_printed(tx, issued)
-    may_erase_void = is_upgraded(tx)
     targets = []
     for file in attached:
-        if file.document == ISSUED_RESULT and file.number == case.number and may_erase_void:
+        if file.document == ISSUED_RESULT and file.number == case.number:
             targets += _list_issued_file(file, issued)
         # Only a file that has passed its check has a media type. The check of another may still write to the store.
         if file.is_result or file.is_unsent or file.media_type is None:
             continue
         showing = printed_in.get(file.id, [])
-        is_printed = not all(may_erase_void and result.is_void for result in showing)
+        is_printed = not all(result.is_void for result in showing)
         if file.joint:
             uses = _find_uses(tx, file, parts)
             if own := uses.pop(case.number, None):

@@ -12,7 +12,7 @@ from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from services.cases.casework.erasure import answer_copies, result_copies, store
-from services.cases.casework.erasure.access import is_upgraded, require_eraser
+from services.cases.casework.erasure.access import require_eraser
 from services.cases.casework.erasure.commands import has_lapsed
 from services.cases.casework.erasure.files import FileTarget, list_files
 from services.cases.casework.erasure.protection import list_values, load_protection
@@ -47,7 +47,6 @@ def get_erasures(tx: Transaction, number: str, name: str | None = None) -> Erasu
     file_targets = [_describe_file(tx, target, of_bundle) for target in files]
     return Erasures(
         case=case_view(case, tx.catalogue),
-        is_available=True,
         targets=file_targets + _describe_texts(tx, case),
         erasures=_describe_erasures(tx, case, own, name),
     )
@@ -96,10 +95,9 @@ def _describe_texts(tx: Transaction, case: Case) -> list[TargetView]:
 def _load_remaining(tx: Transaction, case: Case, targets: Sequence[TextTarget]) -> _Remaining:
     issued = results.list_of_case(tx.session, tx.ciphers.results, case.number)
     protection = load_protection(tx, case, issued)
-    may_erase_void = is_upgraded(tx)
     remaining = _Remaining()
     for result, content in issued:
-        if result.is_void and may_erase_void:
+        if result.is_void:
             remaining.protected |= result_copies.list_kept_texts(content, protection)
         else:
             remaining.in_results |= result_copies.list_stated_texts(content)

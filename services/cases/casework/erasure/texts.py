@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from chassis.domain.responses.erasures import ErasurePlace
 from chassis.domain.text_placeholders import ERASED, UNREADABLE
 from services.cases.casework.erasure import answer_copies, result_copies
-from services.cases.casework.erasure.access import is_upgraded
 from services.cases.casework.erasure.protection import load_protection
 from services.cases.casework.erasure.text_copies import Copy, list_copies, list_objections
 from services.cases.casework.result_entries import store as result_entries
@@ -56,8 +55,6 @@ def list_texts(tx: Transaction, case: Case) -> list[TextTarget]:
 def _list_all_copies(tx: Transaction, case: Case) -> list[Copy]:
     """Return those that are not erased yet. The history's come first, so a text keeps its key when its case ends."""
     copies = list_copies(tx, case)
-    if not is_upgraded(tx):
-        return copies
     copies += list_objections(tx, case)
     issued = results.list_of_case(tx.session, tx.ciphers.results, case.number)
     protection = load_protection(tx, case, issued)

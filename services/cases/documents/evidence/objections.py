@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.db import feature_gates
 from chassis.domain.responses.objections import MAX_NOTE, ROWS, Disputable, DisputedField, OwnObjection
 from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.util.timestamps import time_view
@@ -30,9 +29,6 @@ _MAX_EXPORTED: Final = 1_000
 
 def describe(tx: Transaction, evidence: Evidence, content: Content) -> Disputable:
     """The caller has checked that the actor is the applicant or acts for them. Only a reader can object."""
-    # Version skew with 0.9: it would approve automatically, and keep the objection of a deleted draft.
-    if not feature_gates.is_finished(tx.session, "1.0.0"):
-        raise ActionNotAllowed(OBJECT, "upgrading")
     if content.is_for_one_case and not reading.can_fetch_list(tx.actor, evidence.applicant):
         raise NotPermitted(OBJECT)
     view = _describe_copy(tx, evidence, content)

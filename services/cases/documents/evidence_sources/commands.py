@@ -9,7 +9,6 @@ from datetime import datetime
 from typing import Final
 
 from chassis.crypto.encryption import DataCipher
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.cases.catalogue import store as catalogue_store
@@ -48,7 +47,7 @@ def add_registry(
         name, owner, is_department, url.rstrip("/"), client_id, tuple(dict.fromkeys(kinds)), gives_lists
     )
     if gives_lists:
-        _require_lists_allowed(session, registry)
+        _require_lists_allowed(registry)
         listed = [code for code in links.load(session).types if is_listed(code) and list_holder_keys(code)]
         known = replace(known, results=[*known.results, *listed])
     domain.require_registry(registry, known, plain=plain)
@@ -62,13 +61,10 @@ def add_registry(
     return registry
 
 
-def _require_lists_allowed(session: Session, registry: Registry) -> None:
+def _require_lists_allowed(registry: Registry) -> None:
     if not registry.is_department:
         # an agreement names fields, and cannot limit what a library labels itself
         raise InvalidInput([Fault(pointer="/lists", rule="listsOfGovernment", value=registry.owner)])
-    # Version skew with 0.9: its worker asks for no list, and its replicas cannot read one.
-    if not feature_gates.is_finished(session, "1.0.0"):
-        raise InvalidInput([Fault(pointer="/lists", rule="listsAfterUpgrade", value=True)])
 
 
 def end_registry(session: Session, name: str, now: datetime) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from chassis.db import feature_gates
 from chassis.domain.responses.notices import NoticeKind, NoticeToSeal
 from services.cases.city.cross_region.issuing_authority import issuer_of
 from services.cases.core import store as cases
@@ -18,8 +17,7 @@ _SEALED_KINDS: Final = ("acceptance", "provisional-acceptance", "non-acceptance"
 
 
 def needs_seal(tx: Transaction, kind: NoticeKind) -> bool:
-    # Version skew with 0.9: its replicas take every row of the queue for a proof.
-    return tx.has_seals and kind in _SEALED_KINDS and feature_gates.is_finished(tx.session, "1.0.0")
+    return tx.has_seals and kind in _SEALED_KINDS
 
 
 def list_to_seal(tx: Transaction, ids: Sequence[str]) -> dict[str, NoticeToSeal]:

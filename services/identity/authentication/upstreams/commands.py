@@ -10,11 +10,10 @@ from typing import Any
 
 from pydantic import SecretStr, ValidationError
 
-from chassis.db import feature_gates
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.authentication.upstreams import store
 from services.identity.authentication.upstreams.base import Kind, Options
-from services.identity.authentication.upstreams.domain import PURPOSE, WECHAT
+from services.identity.authentication.upstreams.domain import PURPOSE
 from services.identity.authentication.upstreams.store import UpstreamRow
 from services.identity.core.accounts.domain import LOCALES
 from services.identity.core.encryption import Cipher, DecryptionError
@@ -55,9 +54,6 @@ def propose(
     settable = [field for field in kind.options.model_fields if field not in given]
     errors += [Fault(pointer="/unset", rule="enum", value=field) for field in unset if field not in settable]
     errors += _name_errors(name, labels)
-    # Version skew with 0.9: it would give a silent sign-in the account's full level
-    if kind.name == WECHAT and not feature_gates.is_finished(tx.session, "1.0.0"):
-        errors.append(Fault(pointer="/kind", rule="not", value="available before `onehall upgrade finish`"))
     if errors or options is None:
         raise InvalidInput(errors)
     if known is None:

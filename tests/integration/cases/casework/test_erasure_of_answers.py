@@ -12,7 +12,6 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
 from onehall.contracts.filters import EventFilter, matches
 from services.cases.casework import case_actions
-from services.cases.casework.erasure import queries
 from services.cases.core import contact_details
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims.commands import backfill_hashes
@@ -369,16 +368,6 @@ def test_the_photo_of_a_revoked_certificate_is_erased_and_no_older_one_takes_its
         driver.call("get_attachment", photo)
     (printed,) = driver.call("export_case", number, False, actor=OFFICER)["printed"].values()
     assert printed["photo"] is None
-
-
-def test_answers_wait_for_the_end_of_the_upgrade(desk):
-    number = desk.apply_with_stranger("stall")
-    desk.act(number, "withdraw", desk.citizen)
-    with desk.transaction(desk.officer) as tx:
-        tx.session.execute(text("UPDATE finished_releases SET version = '0.9.0'"))
-        assert queries.get_erasures(tx, number)["targets"] == []
-        tx.session.rollback()
-    assert desk.list_texts(number)
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,6 @@ from pypdf import PdfReader
 from chassis.domain.working_days import WEEKDAYS, Weekdays
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
-from onehall.contracts.release import VERSION
 from services.cases.core import store
 from services.cases.rules.workflow import automatic_changes, deadlines
 from services.cases.rules.workflow.deadline_replay import recount
@@ -141,17 +140,6 @@ def test_it_is_for_a_running_licence_once_and_before_its_statutory_limit_has_pas
     assert not desk.is_offered(late)
     with pytest.raises(ActionNotAllowed):
         desk.act(late, "extend_limit")
-
-
-def test_it_waits_for_the_end_of_the_upgrade(desk):
-    number = desk.accept()
-    desk.sql("UPDATE finished_releases SET version = '0.9.0'")
-    try:
-        assert not desk.is_offered(number)
-        with pytest.raises(ActionNotAllowed):
-            desk.act(number, "extend_limit")
-    finally:
-        desk.sql("UPDATE finished_releases SET version = :version", version=VERSION)
 
 
 def test_reminders_follow_the_new_days(desk):

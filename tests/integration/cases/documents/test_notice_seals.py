@@ -16,7 +16,6 @@ from gateway.official_seals.worker import Sealer
 from gateway.printing import notice_download
 from gateway.printing.certificates.download import SealMissing
 from gateway.rpc.calls import Calls
-from onehall.contracts.release import VERSION
 from services.cases.documents.notices.erasure import erase_texts
 from services.cases.documents.results import official_seal_store
 from tests.support.cases.result_drafts import CHINESE, Office, service
@@ -150,18 +149,13 @@ def test_an_extension_is_sealed_and_a_request_for_corrections_is_not(desk):
     assert [notice["seal"] for notice in desk.read_case(number)["notices"]] == ["sealed", "sealed", "none"]
 
 
-def test_without_a_seal_service_or_during_an_upgrade_nothing_is_queued(desk):
-    desk.sql("UPDATE finished_releases SET version = '0.9.0'")
-    try:
-        during_upgrade = desk.begin_with("accept")
-    finally:
-        desk.sql("UPDATE finished_releases SET version = :version", version=VERSION)
+def test_without_a_seal_service_nothing_is_queued(desk):
     desk.has_seals = False
-    for number in (during_upgrade, desk.begin_with("accept")):
-        assert "code" not in desk.notice(number)
-        assert "未加盖电子印章" in desk.open(number).text
-        assert "索取盖章件" in desk.read(number)
-        assert desk.api(f"/cases/{number}/notices/2/sealed").status_code == 404
+    number = desk.begin_with("accept")
+    assert "code" not in desk.notice(number)
+    assert "未加盖电子印章" in desk.open(number).text
+    assert "索取盖章件" in desk.read(number)
+    assert desk.api(f"/cases/{number}/notices/2/sealed").status_code == 404
     assert desk.sql("SELECT count(*) FROM proof_seals") == [0]
 
 

@@ -15,7 +15,6 @@ from cli.local.fakes.population_registry import Register
 from gateway.pages.filing import document_offers
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.release import VERSION
 from services.cases.catalogue import cache
 from services.cases.catalogue.document_kinds import DocumentType
 from services.cases.catalogue.links import store as links
@@ -318,11 +317,6 @@ def test_a_register_gives_lists_only_once_the_operator_has_marked_it(city):
     assert (
         city.run("add", "bank", "--owner=city-bank", f"--url={city.url}", "--lists", "--kind=household-register") != 0
     )
-    city.sql("UPDATE finished_releases SET version = '0.9.0'")
-    try:
-        assert connect(city, "--lists", f"--kind={DEED}") != 0
-    finally:
-        city.sql("UPDATE finished_releases SET version = :version", version=VERSION)
 
 
 def test_a_company_lists_its_own_documents(city):

@@ -15,8 +15,6 @@ from services.identity.authentication.auth_factors.sign_in_methods import get_re
 from services.identity.authentication.push_endpoints.commands import addresses_of
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.authentication.sessions.push_subscriptions import add_endpoint
-from services.identity.authentication.upstreams import commands
-from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
 from services.identity.delegation.companies import members
@@ -274,12 +272,6 @@ def test_a_role_that_comes_later_reaches_no_token_and_ends_this_sign_in(driver, 
     assert claims_of(driver.tokens()["access_token"])["roles"] == []
     assert offered(driver.authorize("hall")) == []
     assert wechat.come_back(person) == {"refused": "needs-password"}
-
-
-def test_it_waits_until_the_upgrade_is_finished(driver):
-    with pytest.raises(InvalidInput, match="upgrade finish"), driver.database.transaction() as session:  # noqa: PT012
-        session.execute(text("DELETE FROM finished_releases"))
-        commands.add_upstream(driver.tx(session), KINDS["wechat"], "wechat", LOGIN.label, LOGIN.settings)
 
 
 # Notifications
