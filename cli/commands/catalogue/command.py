@@ -217,7 +217,6 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
         written = (each for each in others if each["online"] and "generated" not in each)
         report.warnings += _warnings_of_directory(report.descriptions or written)
         with cases_database().transaction() as session:
-            report.errors += backward_compatibility.upgrade_errors(session, report.descriptions)
             report.warnings += bundle_updates.list_missed_changes(session)
             report.warnings += backward_compatibility.array_warnings(session, report.descriptions, datetime.now(UTC))
     _print_warnings(report, language)

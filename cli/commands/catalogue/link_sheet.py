@@ -116,8 +116,6 @@ class SheetReader:
         names = split_cell(row["证照类型"])
         own_in = self._read_situations(row.get("属于本人的情形", ""), targets)
         written_parts = "" if names else row.get("组成部分", "")
-        if self._links.is_upgrading and (own_in or written_parts):
-            raise WrongRow(translate("组成部分 and 属于本人的情形 need `onehall upgrade finish` first"))
         if written_parts:
             return Decision(targets, Link(own_in=own_in, parts=self._read_parts(written_parts, targets[0].name)))
         if not 0 < len(names) <= MAX_TYPES or not all(map(is_type_name, names)):

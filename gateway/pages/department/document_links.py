@@ -119,7 +119,6 @@ async def save_document_link(page: ThisPage, at: At, row: SearchText = "") -> Re
         faults = {
             "/new_type": {"new_type": page.translate("links.bad-name", limit=MAX_TYPE_NAME)},
             "/parts": {"parts": _describe_parts_rule(page)},
-            "/upgrade": {"parts" if "split" in posted else "own_in": page.translate("links.upgrading")},
         }
         if invalid.faults[0]["pointer"] not in faults:
             raise HTTPException(400) from invalid

@@ -36,8 +36,6 @@ class DocumentType:
     renewal_deadline: LegalDeadline | None = None
     is_printed: bool = True
     is_usually_printed: bool = True
-    is_new: bool = False
-    """Version skew with 0.9: it does not know this shipped type."""
     states: tuple[str, ...] = ()
     """The standard questions that its licence states besides who holds it."""
     record: Mapping[str, Any] | None = field(default=None, compare=False)
@@ -74,7 +72,6 @@ def shipped_types() -> Mapping[str, DocumentType]:
             several=kind.get("several", False),
             is_printed=kind.get("printed", True),
             is_usually_printed=kind.get("usually_printed", True),
-            is_new=kind.get("new", False),
             states=tuple(kind.get("states", ())),
             record=kind.get("record"),
         )

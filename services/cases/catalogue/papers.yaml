@@ -10,7 +10,6 @@
 #   held_by    person, company or either; `child` if a parent usually hands it in
 #   spellings  what guides call it besides its name
 #   short_name its name in links, where that differs
-#   new        Version skew with 0.9: it does not know the type, which is offered once the upgrade is finished
 #   several    one holder may have many. Only a library that gives lists is asked for it, and the person picks
 #   renew_before  for an administrative licence: how long before its end the law wants the application to renew it, in
 #              `calendar` days, `working` days or `months`. Name the regulation, and leave it out if it is unknown
@@ -393,14 +392,12 @@ cn-work-safety-licence:
   name: {zh-Hans: 安全生产许可证, zh-Hant: 安全生產許可證, en: Work safety licence}
   issuer: {zh-Hans: 应急管理或行业主管部门, zh-Hant: 應急管理或行業主管部門, en: The emergency management office or the industry's regulator}
   held_by: company
-  new: true
   states: [company_address, representative]
   several: true
 cn-safety-manager-certificate:
   name: {zh-Hans: 安全生产考核合格证, zh-Hant: 安全生產考核合格證, en: Work safety certificate of a manager}
   issuer: {zh-Hans: 应急管理部门, zh-Hant: 應急管理部門, en: The emergency management office}
   held_by: person
-  new: true
   usually_printed: false
   several: true
   spellings: [安全资格证书, 安全合格证, 安全生产考核合格证书]
@@ -408,7 +405,6 @@ cn-special-operations-certificate:
   name: {zh-Hans: 特种作业操作证, zh-Hant: 特種作業操作證, en: Certificate for special operations}
   issuer: {zh-Hans: 应急管理部门, zh-Hant: 應急管理部門, en: The emergency management office}
   held_by: person
-  new: true
   usually_printed: false
   several: true
   spellings: [特种作业人员操作资格证书, 特种作业操作资格证书]
@@ -416,66 +412,56 @@ cn-newspaper-licence:
   name: {zh-Hans: 报纸出版许可证, zh-Hant: 報紙出版許可證, en: Newspaper publishing licence}
   issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
   held_by: company
-  new: true
   states: [company_address, representative]
   several: true
 cn-periodical-licence:
   name: {zh-Hans: 期刊出版许可证, zh-Hant: 期刊出版許可證, en: Periodical publishing licence}
   issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
   held_by: company
-  new: true
   states: [company_address, representative]
   several: true
 cn-book-publishing-licence:
   name: {zh-Hans: 图书出版许可证, zh-Hant: 圖書出版許可證, en: Book publishing licence}
   issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
   held_by: company
-  new: true
   states: [company_address, representative]
 cn-publication-trade-licence:
   name: {zh-Hans: 出版物经营许可证, zh-Hant: 出版物經營許可證, en: Licence to trade in publications}
   issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
   held_by: either
-  new: true
   states: [company_address]
   several: true
 cn-printing-licence:
   name: {zh-Hans: 印刷经营许可证, zh-Hant: 印刷經營許可證, en: Printing business licence}
   issuer: {zh-Hans: 新闻出版部门, zh-Hant: 新聞出版部門, en: The press and publication office}
   held_by: either
-  new: true
   states: [company_address]
   several: true
 cn-cosmetics-production-licence:
   name: {zh-Hans: 化妆品生产许可证, zh-Hant: 化妝品生產許可證, en: Cosmetics production licence}
   issuer: {zh-Hans: 药品监督管理部门, zh-Hant: 藥品監督管理部門, en: The drug administration}
   held_by: company
-  new: true
   states: [company_address, representative]
 cn-device-production-licence:
   name: {zh-Hans: 医疗器械生产许可证, zh-Hant: 醫療器械生產許可證, en: Medical device production licence}
   issuer: {zh-Hans: 药品监督管理部门, zh-Hant: 藥品監督管理部門, en: The drug administration}
   held_by: company
-  new: true
   states: [company_address, representative]
 cn-radiation-safety-licence:
   name: {zh-Hans: 辐射安全许可证, zh-Hant: 輻射安全許可證, en: Radiation safety licence}
   issuer: {zh-Hans: 生态环境部门, zh-Hant: 生態環境部門, en: The environment office}
   held_by: company
-  new: true
   states: [company_address, representative]
 cn-road-transport-certificate:
   name: {zh-Hans: 道路运输证, zh-Hant: 道路運輸證, en: Road transport certificate of a vehicle}
   issuer: {zh-Hans: 交通运输部门, zh-Hant: 交通運輸部門, en: The transport office}
   held_by: either
-  new: true
   several: true
   spellings: [车辆营运证]
 cn-transport-qualification:
   name: {zh-Hans: 道路运输从业资格证, zh-Hant: 道路運輸從業資格證, en: Qualification for road transport}
   issuer: {zh-Hans: 交通运输部门, zh-Hant: 交通運輸部門, en: The transport office}
   held_by: person
-  new: true
   usually_printed: false
   several: true
   spellings: [道路运输从业人员从业资格证]
@@ -483,7 +469,6 @@ cn-construction-qualification:
   name: {zh-Hans: 工程建设企业资质证书, zh-Hant: 工程建設企業資質證書, en: Qualification certificate of a construction firm}
   issuer: {zh-Hans: 住房和城乡建设部门, zh-Hant: 住房和城鄉建設部門, en: The housing and construction office}
   held_by: company
-  new: true
   states: [company_address, representative]
   several: true
   spellings: [建筑业企业资质证书, 工程设计资质证书, 工程勘察资质证书, 工程监理资质证书]

@@ -10,10 +10,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.db import feature_gates
 from chassis.db.database import Database, Session
-from onehall.contracts.release import PREVIOUS
-from services.cases.catalogue import backward_compatibility, change_events, store
+from services.cases.catalogue import change_events, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.store import PublishedVersion
 from services.cases.catalogue.validation import error_messages, rules
@@ -110,15 +108,8 @@ def seed(
     for each in new_versions:
         if each["code"] in own:
             log.warning("the item %s has a new shipped version, but the city's own one stays", each["code"])
-    skipped = set(own)
-    # A platform that has skipped a release was stopped for the upgrade and cannot roll back, so nothing has to wait.
-    if feature_gates.is_finished(session, PREVIOUS):
-        # the items that wait for `onehall upgrade finish` must not hold back the fixes of the others
-        skipped |= {error.item for error in backward_compatibility.upgrade_errors(session, new_versions)}
     try:
-        return publish_files(
-            session, [each for each in new_versions if each["code"] not in skipped], at, origin=SHIPPED
-        )
+        return publish_files(session, [each for each in new_versions if each["code"] not in own], at, origin=SHIPPED)
     except BrokenCatalogue as broken:
         if not current:
             raise
@@ -181,8 +172,6 @@ def _publish(
     if new_versions:
         if not is_checked:
             require_valid(new_versions, _others(session, new_versions, current))
-        if origin != SHIPPED:
-            backward_compatibility.require_upgraded(session, new_versions)
         if origin != IMPORT:
             # imported lists are not announced, because each import would announce thousands of items
             change_events.emit(session, new_versions, current)

@@ -30,9 +30,5 @@ def list_without_benefit(session: Session, forms: list[str]) -> list[str]:
 
 def save(session: Session, changes: Mapping[str, Additions]) -> None:
     rows = {item: asdict(additions) for item, additions in changes.items() if additions != NO_ADDITIONS}
-    for row in rows.values():
-        if row["form"] and not row["form"]["record"]:
-            # Version skew with 0.9: it cannot read this key. A form that has a record waits for the upgrade's end.
-            del row["form"]["record"]
     session.execute(_DELETE, {"items": list(changes)})
     session.execute(_ADD, {"rows": json.dumps(rows)})

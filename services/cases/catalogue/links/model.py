@@ -251,16 +251,10 @@ class Links:
     """What departments have added to these items."""
     may_add: bool = False
     """Only what a city publishes gets additions, and the situation "none of these"."""
-    is_upgrading: bool = False
-    """Version skew with 0.9: it cannot handle `once_per`, `benefit`, parts, named situations, a representative's
-    waiver and the new types. So they wait for `onehall upgrade finish`."""
 
     @cached_property
     def types(self) -> Mapping[str, DocumentType]:
-        shipped = shipped_types()
-        if self.is_upgrading:
-            shipped = {code: known for code, known in shipped.items() if not known.is_new}
-        return {**shipped, **self.own_types}
+        return {**shipped_types(), **self.own_types}
 
     @cached_property
     def licence_types(self) -> Mapping[str, DocumentType]:

@@ -10,7 +10,6 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from services.cases.catalogue.additions.model import Additions
 from services.cases.catalogue.document_kinds import DocumentType
@@ -32,8 +31,7 @@ _LOAD: Final = text(
         (SELECT json_object_agg(id, form) FROM checked_forms WHERE id IN (
             SELECT form FROM form_links WHERE item = ANY(:items)
         )) AS forms,
-        (SELECT json_object_agg(item, additions) FROM service_additions WHERE item = ANY(:items)) AS additions,
-        ARRAY(SELECT version FROM finished_releases) AS finished
+        (SELECT json_object_agg(item, additions) FROM service_additions WHERE item = ANY(:items)) AS additions
     """
 )
 _ADD_TYPES: Final = text(
@@ -89,7 +87,6 @@ def load(session: Session, items: Iterable[str] = ()) -> Links:
         forms=forms,
         additions={item: Additions.parse(stored) for item, stored in (row.additions or {}).items()},
         may_add=bool(codes),
-        is_upgrading=not feature_gates.reaches(row.finished, "1.0.0"),
         results={
             link["item"]: ResultLink(
                 tuple(sorted(link["effects"].items())),

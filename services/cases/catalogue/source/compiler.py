@@ -135,7 +135,7 @@ def _complete_payment_rule(item: Description, source: Source, links: Links) -> N
     link = links.results.get(source["code"]) if takes_family(source) else None
     has_additions = links.may_add and "form" in item and takes_additions(source)
     form = links.additions.get(source["code"], NO_ADDITIONS).form if has_additions else None
-    if (link or form) and not links.is_upgrading:
+    if link or form:
         add_payment_rule(item, link, form)
     _restrict_to_deceased(item)
 

@@ -96,7 +96,7 @@ def _read_link(name: str, link: Link | None, service: ServiceContext, links: Lin
     if link.holder == "applicant":
         return _read_applicants_link(name, link, service, links)
     plain = replace(link, own_in=())
-    if not link.is_representative_id or not links.may_limit_to_situations or links.is_upgrading:
+    if not link.is_representative_id or not links.may_limit_to_situations:
         return Meaning(plain)
     situations = service.list_own_situations(name, link)
     own_in = tuple(situations) if len(situations) < len(service.parties) else ()

@@ -262,8 +262,7 @@ def _add_description(report: Report, description: Description) -> None:
         report.warnings += formula_checks.list_warnings(description)
         report.errors += automatic_rules.list_errors(description)
         report.warnings += automatic_rules.list_warnings(description)
-        if not report.links.is_upgrading:
-            report.warnings += payment_warnings.list_warnings(description)
+        report.warnings += payment_warnings.list_warnings(description)
 
 
 def _errors_of_parts(code: str, parts: list[dict[str, Any]]) -> Iterator[ItemError]:

@@ -13,7 +13,7 @@ from datetime import datetime
 from typing import Final
 
 from chassis.db.database import Database, Session
-from services.cases.catalogue import backward_compatibility, change_events, handovers, imported_guide_store, store
+from services.cases.catalogue import change_events, handovers, imported_guide_store, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Links, normalize
@@ -205,7 +205,6 @@ def plan_edits(session: Session, sources: Iterable[Source]) -> Plan:
     plan = Plan(decide, store.load_published_versions(session), link_store.load(session, by_code))
     if errors := plan.add(by_code, store.load_sources(session, by_code)):
         raise BrokenCatalogue(errors)
-    backward_compatibility.require_upgraded(session, [each.description for each in plan.versions.values()])
     return plan
 
 
@@ -325,7 +324,6 @@ def _complete_and_validate(session: Session, plan: Plan) -> None:
     if not (versions := plan.versions):
         return
     new = [each.description for each in versions.values()]
-    backward_compatibility.require_upgraded(session, new)
     others = [(code, each.version) for code, each in plan.current.items() if code not in versions]
     # imported guides refer to no other item, so their thousands are loaded only if something seems to be missing
     for candidates in ([each for each in others if plan.current[each[0]].origin != IMPORT], others):

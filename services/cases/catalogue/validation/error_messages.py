@@ -33,11 +33,6 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "此事項已下線。要重新發佈，請使用第 {version} 版或更高的版本號，或者執行 onehall catalogue restore",
         "it is withdrawn; to publish it again, use version {version} or a higher one, or `onehall catalogue restore`",
     ),
-    "upgrade-unfinished": (
-        "上一个版本无法处理这项内容，请先让运维人员执行 onehall upgrade finish",
-        "上一個版本無法處理這項內容，請先讓運維人員執行 onehall upgrade finish",
-        "the previous release cannot handle this; an operator must first run: onehall upgrade finish",
-    ),
     "not-fillable": (
         "在线填写的表格须由申请人提供且只交一份，不能是证件、照片，也不能共享获取或以承诺代替",
         "線上填寫的表格須由申請人提供且只交一份，不能是證件、照片，也不能共享獲取或以承諾代替",

@@ -79,9 +79,6 @@ def save_links(session: Session, decisions: Sequence[Decision], author: str) -> 
             link = replace(link, types=types) if types else Link(parts=link.parts, own_in=link.own_in)
             if not link.may_be_filers:
                 link = replace(link, own_in=())
-            if links.is_upgrading and (link.parts or link.own_in):
-                # Version skew with 0.9: it would publish the link for all situations, and drop the parts.
-                raise InvalidInput([field_error("/upgrade", "const", "finished")])
         changes |= {target: link for target in decision.targets if links.confirmed.get(target) != link}
     store.add_types(session, added)
     store.save(session, changes, author, clock.now())
@@ -104,8 +101,7 @@ def publish_all(database: Database) -> LinksPublished:
         links = store.load(session)
         outdated = list_outdated_items(load_materials(session), links)
         outdated += list_outdated_services(load_services(session), links)
-        if not links.is_upgrading:
-            outdated += additions_store.list_without_benefit(session, list_paying_forms())
+        outdated += additions_store.list_without_benefit(session, list_paying_forms())
         codes = order_for_batches(session, outdated)
     total = LinksPublished(published=0, refused={}, left=0)
     for start in range(0, len(codes), BATCH_SIZE):

@@ -86,8 +86,7 @@ def confirm_family(tx: Transaction, ids: Sequence[str], changes: FamilyChanges) 
             once_per=changes.get("once_per", {}).get(row.id, row.link.once_per),
             benefit=changes.get("benefit", row.link.benefit),
         )
-        # Version skew with 0.9: its gateway sends no `once_per`.
-        if link.pays and not link.once_per and "once_per" in changes:
+        if link.pays and not link.once_per:
             raise InvalidInput([field_error("/once_per", "required", True)])
         decisions.append(
             FamilyDecision(row.services, link, changes.get("new_type", row.new_type), changes.get("is_printed"))

@@ -70,7 +70,7 @@ class Service:
         wanted = with_family(self.source, links)["result"]
         if any(wanted.get(key) != self.published.get(key) for key in _COMPILED_KEYS):
             return True
-        if not links.is_upgrading and self._has_outdated_rule(links.results[self.code], wanted):
+        if self._has_outdated_rule(links.results[self.code], wanted):
             return True
         exceptions = dict(self.published.get("situation_effects", {}))
         if NO_SITUATION_CODE not in self.situations:

@@ -83,13 +83,13 @@ def list_rows(materials: Iterable[Material], links: Links) -> list[Row]:
 
     @cache
     def propose(name: str) -> Proposal | None:
-        return proposer.propose(name) or (None if links.is_upgrading else proposer.propose_parts(name))
+        return proposer.propose(name) or proposer.propose_parts(name)
 
     groups: dict[_Key, list[Material]] = defaultdict(list)
     for material in sliced(materials):
         key = _classify(material, links, propose(material.name))
         groups[key].append(material)
-        if question := _ask_for_situations(material, key, links):
+        if question := _ask_for_situations(material, key):
             groups[question].append(material)
     rows = [
         Row(short_hash(repr(key)), key.name, key.state, key.link, key.new_type, key.is_exception, group)
@@ -112,9 +112,9 @@ def _list_own_situations(name: str, link: Link, service: ServiceContext) -> list
     return situations
 
 
-def _ask_for_situations(material: Material, key: _Key, links: Links) -> _Key | None:
+def _ask_for_situations(material: Material, key: _Key) -> _Key | None:
     """Return a second row for a service in which the city's link leaves some situations to uploads."""
-    if key.state != "confirmed" or key.is_exception or links.is_upgrading:
+    if key.state != "confirmed" or key.is_exception:
         return None
     if not material.service.list_doubtful_situations(key.name, key.link):
         return None

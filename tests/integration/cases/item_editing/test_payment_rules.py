@@ -8,11 +8,10 @@ import pytest
 from sqlalchemy import text
 
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.release import VERSION
 from services.cases.catalogue.additions import store as additions
 from services.cases.catalogue.additions.model import Additions
 from services.cases.catalogue.form_library import load_library
-from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source import compiler, publishing
 from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.diagnostics import undeclared_payments
 from services.cases.documents.for_whom.question import find_question
@@ -123,15 +122,13 @@ def test_two_allowances_that_one_person_gets_together_are_two_benefits(city):
     assert get_rule(city, "care") == ("period", "disability-care-allowance")
 
 
-def test_an_older_copy_of_a_form_gets_its_benefit_when_the_upgrade_is_finished(city):
-    city.sql("UPDATE finished_releases SET version = '0.9.0'")
-    try:
+def test_an_older_copy_of_a_form_gets_its_benefit_when_links_are_published(city, monkeypatch):
+    with monkeypatch.context() as older_release:
+        older_release.setattr(compiler, "add_payment_rule", lambda *_: None)
         store_form_of_0_9(city, "funeral", "survivor-benefit")
         row = find_row(city, "proposed", "meal")
         assert city.post("/families", {"row": row, f"once_per-{row}": "person"}).status_code == 303
         assert [get_rule(city, "funeral"), get_rule(city, "meal")] == [(None, None)] * 2
-    finally:
-        city.sql("UPDATE finished_releases SET version = :version", version=VERSION)
     assert commands.publish_all(city.database)["published"] == 2
     assert [get_rule(city, "funeral"), get_rule(city, "meal")] == [(None, "survivor-benefit"), ("person", None)]
 

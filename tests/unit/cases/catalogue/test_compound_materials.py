@@ -188,7 +188,6 @@ def test_a_merged_card_is_waived_only_if_each_part_would_waive_it():
             assert (not list_missing(bundle, is_identified=True)) is is_waived
 
 
-def test_a_citys_own_type_keeps_its_name_and_new_types_wait_for_the_upgrade():
+def test_a_citys_own_type_keeps_its_name():
     own = DocumentType("city-1", {"zh-Hans": "印刷经营许可证"})
     assert Proposer(Links(own_types={own.code: own}).types.values()).propose("印刷经营许可证").link.types == (own.code,)
-    assert "cn-printing-licence" in Links().types.keys() - Links(is_upgrading=True).types.keys()

@@ -9,12 +9,9 @@ from gateway.i18n import CATALOGUES
 from gateway.questions.presentations import PRESENTATIONS
 from onehall.contracts.questions import Kind, kind_of
 from onehall.contracts.questions.question import DECIMALS
-from services.cases.catalogue.backward_compatibility import NEW_KEYS
 from services.cases.catalogue.validation.item_rules import item_schema
 
 OWN_KEYWORD = {name for name, kind in KINDS.items() if "x-kind" in kind.schema}
-RELEASED = {"amount", "decimal", "day-time", "month", "rows"}
-"""The previous release knows these. A kind moves here when its entry of `NEW_KEYS` is deleted."""
 
 
 def test_every_kind_has_both_parts():
@@ -28,10 +25,6 @@ def test_a_kind_with_its_own_keyword_is_known_to_readers_of_items():
     assert {kind_of(KINDS[name].schema) for name in OWN_KEYWORD} == OWN_KEYWORD
     assert set(get_args(Kind)) >= OWN_KEYWORD
     assert set(item_schema()["$defs"]["field"]["properties"]["x-kind"]["enum"]) == OWN_KEYWORD
-
-
-def test_a_new_kind_waits_for_the_end_of_an_upgrade():
-    assert {name for keys in NEW_KEYS.values() for name in keys.kinds} >= OWN_KEYWORD - RELEASED
 
 
 @pytest.mark.parametrize("name", KINDS)
