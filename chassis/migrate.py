@@ -17,7 +17,7 @@ from psycopg2.errors import UndefinedTable
 
 from chassis.config.settings import database_url
 from chassis.crypto import key_ids
-from chassis.db.postgres import TCP_TIMEOUTS
+from chassis.db.postgres import DISABLE_TIMEOUTS, TCP_TIMEOUTS
 from chassis.db.version_skew import OlderReleaseMayRun, require_supported_skew
 from chassis.messaging.event_history import LAST_POSITION, first_partitions
 from chassis.relay.retention import Retention
@@ -32,9 +32,6 @@ if TYPE_CHECKING:
 _ROOT = Path(__file__).resolve().parent.parent
 _MIGRATION_LOCK = 0x0A1E
 _POLL_SECONDS = 0.5
-_DISABLE_TIMEOUTS = "SET statement_timeout = 0; SET lock_timeout = 0"
-"""Switches off the timeouts that the database role may have. They are meant for the services, not for migrations
-(docs/operate/install/planning.md)."""
 _WRONG_SETTING = re.compile("authentication failed|does not exist")
 """Errors at which waiting is of no use. libpq gives no SQLSTATE for an error before the connection exists."""
 _RECORD_TYPES = (
@@ -105,7 +102,7 @@ def create(service: str) -> None:
     written by `tests/harness/schema_snapshots.py`. This takes a fraction of the time of the migrations, which would
     build and rebuild many tables."""
     with closing(psycopg2.connect(database_url(service))) as connection, connection, connection.cursor() as cursor:
-        cursor.execute(_DISABLE_TIMEOUTS)
+        cursor.execute(DISABLE_TIMEOUTS)
         # an interrupted first migration leaves this table, without a row
         cursor.execute("DROP TABLE IF EXISTS alembic_version")
         cursor.execute((_versions(service).parent / "newest.sql").read_text(encoding="utf-8"))
@@ -129,7 +126,7 @@ def upgrade(service: str) -> None:
     engine = create_engine(database_url(service).replace("postgresql://", "postgresql+psycopg2://", 1))
     try:
         with engine.connect() as connection:
-            connection.execute(text(_DISABLE_TIMEOUTS))
+            connection.execute(text(DISABLE_TIMEOUTS))
             connection.commit()
             command.upgrade(_configuration(service, connection), "head")
     finally:

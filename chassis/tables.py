@@ -12,6 +12,18 @@ from sqlalchemy import text
 
 from chassis.messaging import event_history
 
+CREATE_CONVERSIONS = """
+    CREATE TABLE IF NOT EXISTS conversions (
+        name text PRIMARY KEY,
+        cursor text NOT NULL DEFAULT '',
+        converted bigint NOT NULL DEFAULT 0,
+        unreadable bigint NOT NULL DEFAULT 0,
+        converted_at timestamptz,
+        finished_at timestamptz
+    )
+"""
+"""`onehall upgrade` runs this, too, because it records that it has begun before the first migration."""
+
 
 class Operations(Protocol):
     """The methods of `alembic.op` that this module uses."""
@@ -36,6 +48,14 @@ def run_script(op: Operations, migration: str) -> None:
     # send the file as it is, because colons and percent signs in it are no parameters
     cursor = op.get_bind().connection.cursor()
     cursor.execute(Path(migration).with_suffix(".sql").read_text(encoding="utf-8"))
+
+
+def request_conversions(op: Operations, *names: str) -> None:
+    """Have `onehall upgrade` run these conversions (`cli.upgrade`). No process works until they have finished. This
+    never reaches a new database, which is created without migrations."""
+    for name in names:
+        op.get_bind().execute(text("DELETE FROM conversions WHERE name = :name"), {"name": name})
+        op.get_bind().execute(text("INSERT INTO conversions (name) VALUES (:name)"), {"name": name})
 
 
 def wake_on_insert(op: Operations, *tables: str) -> None:

@@ -100,6 +100,7 @@ WITH_ACCOUNT: Final = Keep("until its owner removes it, or closes the account")
 SERVICE_TABLES: Final[Tables] = {
     "alembic_version": NotPersonal(),
     "changes": NotPersonal(staff="changed_by"),
+    "conversions": NotPersonal(),
     "inbox_conflicts": Unowned("an operator has cleared them", mentions="subject"),
     "inbox_cursor": Unowned("for ever, or a replayed event would take effect again", mentions="subject"),
     "inbox_parked": Unowned("the earlier event has arrived", mentions="subject body"),

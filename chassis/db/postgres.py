@@ -25,6 +25,10 @@ TCP_TIMEOUTS: dict[str, Any] = {
     "tcp_user_timeout": 15_000,
 }
 
+DISABLE_TIMEOUTS = "SET statement_timeout = 0; SET lock_timeout = 0"
+"""Switches off the timeouts that the database role may have. They are meant for the services, not for an upgrade
+(docs/operate/install/planning.md)."""
+
 NO_JIT = "SET jit = off"
 """The SQL statement that switches off the compilation of queries, because none of ours runs long enough to be worth it.
 

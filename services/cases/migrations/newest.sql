@@ -565,6 +565,15 @@ CREATE TABLE companies (
     version integer NOT NULL
 );
 
+CREATE TABLE conversions (
+    name text NOT NULL,
+    cursor text DEFAULT ''::text NOT NULL,
+    converted bigint DEFAULT 0 NOT NULL,
+    unreadable bigint DEFAULT 0 NOT NULL,
+    converted_at timestamp with time zone,
+    finished_at timestamp with time zone
+);
+
 CREATE TABLE converted_tables (
     name text NOT NULL,
     filenode bigint NOT NULL,
@@ -1775,7 +1784,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0169');
+INSERT INTO alembic_version VALUES ('0170');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1915,6 +1924,9 @@ ALTER TABLE ONLY companies
 
 ALTER TABLE ONLY companies
     ADD CONSTRAINT companies_pkey PRIMARY KEY (account);
+
+ALTER TABLE ONLY conversions
+    ADD CONSTRAINT conversions_pkey PRIMARY KEY (name);
 
 ALTER TABLE ONLY converted_tables
     ADD CONSTRAINT converted_tables_pkey PRIMARY KEY (name);

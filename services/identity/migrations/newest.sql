@@ -317,6 +317,15 @@ CREATE TABLE consents (
     given_at timestamp with time zone NOT NULL
 );
 
+CREATE TABLE conversions (
+    name text NOT NULL,
+    cursor text DEFAULT ''::text NOT NULL,
+    converted bigint DEFAULT 0 NOT NULL,
+    unreadable bigint DEFAULT 0 NOT NULL,
+    converted_at timestamp with time zone,
+    finished_at timestamp with time zone
+);
+
 CREATE TABLE dead_letter_listings (
     queue text NOT NULL,
     requested_at timestamp with time zone,
@@ -910,7 +919,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0065');
+INSERT INTO alembic_version VALUES ('0066');
 
 INSERT INTO history VALUES (0);
 
@@ -988,6 +997,9 @@ ALTER TABLE ONLY company_members
 
 ALTER TABLE ONLY consents
     ADD CONSTRAINT consents_pkey PRIMARY KEY (subject, client_id);
+
+ALTER TABLE ONLY conversions
+    ADD CONSTRAINT conversions_pkey PRIMARY KEY (name);
 
 ALTER TABLE ONLY dead_letter_listings
     ADD CONSTRAINT dead_letter_listings_pkey PRIMARY KEY (queue);

@@ -104,6 +104,15 @@ CREATE TABLE company_names (
     version bigint NOT NULL
 );
 
+CREATE TABLE conversions (
+    name text NOT NULL,
+    cursor text DEFAULT ''::text NOT NULL,
+    converted bigint DEFAULT 0 NOT NULL,
+    unreadable bigint DEFAULT 0 NOT NULL,
+    converted_at timestamp with time zone,
+    finished_at timestamp with time zone
+);
+
 CREATE TABLE deliveries (
     id uuid NOT NULL,
     event_id uuid NOT NULL,
@@ -281,7 +290,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0042');
+INSERT INTO alembic_version VALUES ('0043');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -312,6 +321,9 @@ ALTER TABLE ONLY company_members
 
 ALTER TABLE ONLY company_names
     ADD CONSTRAINT company_names_pkey PRIMARY KEY (company);
+
+ALTER TABLE ONLY conversions
+    ADD CONSTRAINT conversions_pkey PRIMARY KEY (name);
 
 ALTER TABLE ONLY deliveries
     ADD CONSTRAINT deliveries_event_id_recipient_channel_key UNIQUE (event_id, recipient, channel);

@@ -256,6 +256,15 @@ CREATE TABLE city_copy (
     content text NOT NULL
 );
 
+CREATE TABLE conversions (
+    name text NOT NULL,
+    cursor text DEFAULT ''::text NOT NULL,
+    converted bigint DEFAULT 0 NOT NULL,
+    unreadable bigint DEFAULT 0 NOT NULL,
+    converted_at timestamp with time zone,
+    finished_at timestamp with time zone
+);
+
 CREATE TABLE converted_tables (
     name text NOT NULL,
     filenode bigint NOT NULL,
@@ -792,7 +801,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0035');
+INSERT INTO alembic_version VALUES ('0036');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -828,6 +837,9 @@ ALTER TABLE ONLY changes
 
 ALTER TABLE ONLY city_copy
     ADD CONSTRAINT city_copy_pkey PRIMARY KEY (edition, part);
+
+ALTER TABLE ONLY conversions
+    ADD CONSTRAINT conversions_pkey PRIMARY KEY (name);
 
 ALTER TABLE ONLY converted_tables
     ADD CONSTRAINT converted_tables_pkey PRIMARY KEY (name);

@@ -9,7 +9,7 @@ from services.identity.core.tables import metadata
 CHASSIS = (
     *("history", "replays", "queue_positions", "event_types", "rate_limits", "schedule", "recently"),
     *("changes", "process_starts", "queue_dead_letters", "finished_releases"),
-    *("queue_requests", "dead_letter_listings"),
+    *("queue_requests", "dead_letter_listings", "conversions"),
 )
 
 

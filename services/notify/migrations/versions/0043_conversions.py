@@ -1,0 +1,16 @@
+"""Add the conversions that `onehall upgrade` runs after the migrations."""
+
+from alembic import op
+
+from chassis.tables import CREATE_CONVERSIONS
+
+revision = "0043"
+down_revision = "0042"
+
+
+def upgrade() -> None:
+    op.execute(CREATE_CONVERSIONS)
+
+
+def downgrade() -> None:
+    op.execute("DROP TABLE conversions")
