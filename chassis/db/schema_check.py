@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Final
 
 import psycopg2
-from psycopg2.extensions import cursor as Cursor
 
 from chassis.db.postgres import TCP_TIMEOUTS
 
@@ -42,7 +41,7 @@ def read_schema(service: str, url: str) -> Schema:
     return Schema(service, max(revisions, default=None), tuple(sorted(pending)))
 
 
-def _read_column(cursor: Cursor, table: str, statement: str) -> list[str]:
+def _read_column(cursor: psycopg2.extensions.cursor, table: str, statement: str) -> list[str]:
     cursor.execute("SELECT to_regclass(%s)", (table,))
     if cursor.fetchall() == [(None,)]:
         return []
