@@ -27,5 +27,5 @@ def move_home(state: State) -> None:
             target.parent.mkdir(parents=True, exist_ok=True)
             shutil.move(path, target)
     escaped.rmdir()
-    # Version skew with 0.9: it still looks there
+    # The release that stored the files looks there, if the operator goes back to it.
     escaped.symlink_to(state.files)

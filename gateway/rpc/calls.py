@@ -20,16 +20,10 @@ Result = TypeVar("Result")
 Method = Callable[Concatenate[Any, P], Result]
 """A method of a service, named as in `gateway.rpc.methods`."""
 
-_UNKNOWN_METHOD_PATHS = ("nameko.exceptions.MethodNotFound", "nameko.exceptions.IncorrectSignature")
-
 
 class InternalError(Exception):
     """A service has failed because of an error of its own. No caller may see the text of the error, so it is only for
     the log."""
-
-
-class UnknownMethod(InternalError):
-    """The service has no method with this name and these parameters, and has done nothing. `Rpc` handles this."""
 
 
 class ConnectionLost(Exception):
@@ -105,8 +99,6 @@ def result_of(reply: dict[str, Any]) -> Any:
     error = reply.get("error")
     if not error:
         return reply["result"]
-    if error["exc_path"] in _UNKNOWN_METHOD_PATHS:
-        raise UnknownMethod(error["exc_path"])
     error_class = ERROR_OF_PATH.get(error["exc_path"])
     if error_class is None:
         raise InternalError(f"{error['exc_path']}: {error.get('value') or error.get('exc_args')}")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import logging
 import time
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any, Protocol
@@ -15,13 +14,11 @@ from gateway import metrics
 from gateway.http.head_requests import require_read_only
 from gateway.rpc.batching import RpcBatcher
 from gateway.rpc.broker import Broker
-from gateway.rpc.calls import Call, Calls, ConnectionLost, UnknownMethod, fields_of, result_of
+from gateway.rpc.calls import Call, Calls, ConnectionLost, fields_of, result_of
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.rpc.methods import identity
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ServiceError, ServiceUnavailable
-
-log = logging.getLogger(__name__)
 
 
 class Transport(Protocol):
@@ -102,10 +99,6 @@ class Rpc(Calls):
         except ConnectionLost:
             outcome = "connection_lost"
             raise
-        except UnknownMethod as error:
-            # every caller copes with a service that is down, background tasks too
-            log.error("%s: %s. Is the service older than this gateway?", call.name, error)  # noqa: TRY400
-            raise ServiceUnavailable(call.service) from error
         except ServiceError as error:
             outcome = type(error).__name__
             raise

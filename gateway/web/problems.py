@@ -112,7 +112,6 @@ PROBLEM_OF_ERROR: dict[type[Exception], Problem] = {
     errors.LocalRunsOnly: Problem(403, "local-runs-only"),
     errors.DeliveryNotFailed: Problem(409, "delivery-not-failed"),
     errors.WebhookTestUnderWay: Problem(409, "test-under-way"),
-    errors.PauseNotAvailable: Problem(409, "pause-not-available"),
     errors.WebhookJustResumed: Problem(409, "just-resumed"),
     errors.BulletinActionNotAllowed: Problem(409, "bulletin-action-not-allowed"),
     errors.BulletinChanged: Problem(412, "bulletin-changed"),

@@ -13,8 +13,6 @@ reads."""
 _FILINGS = (
     *("submit_application", "submit_joint_application", "submit_from_draft"),
     *("identify_for_partner", "submit_by_partner"),
-    # Version skew with 0.9: its gateway files with these
-    *("submit_case", "submit_draft", "submit_joint_case", "submit_joint_draft", "submit_for_applicant"),
 )
 _KEYED = ("issue_ticket", "report_ticket")
 _READ_ENDPOINTS = ("jwks", "configuration")

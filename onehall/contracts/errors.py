@@ -269,10 +269,6 @@ class WebhookTestUnderWay(ServiceError):
     """Raised when a test event is already being sent to a subscription. Args: the subscription."""
 
 
-class PauseNotAvailable(ServiceError):
-    """Only release 0.7 raises this, for a pause before its upgrade is finished. Args: the subscription."""
-
-
 class WebhookJustResumed(ServiceError):
     """Raised when a webhook was resumed a few seconds ago, and cannot be resumed again so soon. Args: the
     subscription."""
@@ -347,7 +343,6 @@ ERROR_OF_PATH: dict[str, type[ServiceError]] = {
         LocalRunsOnly,
         DeliveryNotFailed,
         WebhookTestUnderWay,
-        PauseNotAvailable,
         WebhookJustResumed,
         BulletinActionNotAllowed,
         BulletinChanged,

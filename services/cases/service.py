@@ -21,7 +21,6 @@ from services.cases.diagnostics.service import DiagnosticEntrypoints
 from services.cases.documents.applicant_identity import closed_accounts
 from services.cases.documents.results import account_merge as result_merge
 from services.cases.documents.service import DocumentEntrypoints
-from services.cases.filing.previous_release import PreviousFilingEntrypoints
 from services.cases.filing.service import FilingEntrypoints
 from services.cases.hall_queue.service import HallQueueEntrypoints
 from services.cases.integrations.service import IntegrationEntrypoints
@@ -39,7 +38,6 @@ class CasesService(
     ArchiveEntrypoints,
     HallQueueEntrypoints,
     ItemEditingEntrypoints,
-    PreviousFilingEntrypoints,
     FilingEntrypoints,
     CaseworkEntrypoints,
     DocumentEntrypoints,

@@ -7,7 +7,6 @@ still exists, and nothing has become stricter.
 from __future__ import annotations
 
 import copy
-import inspect
 import json
 import re
 
@@ -22,10 +21,6 @@ from onehall.departments.answering import main as answer
 from onehall.departments.dead import main as dead
 from onehall.departments.register.__main__ import main as register
 from onehall.departments.triggering import main as trigger
-from services.cases.service import CasesService
-from services.identity.service import IdentityService
-from services.notify.service import NotifyService
-from services.rating.service import RatingService
 from tests.contract import public_interface
 from tests.contract.breaking_changes import Comparison
 from tests.support.gateway.api import make_described_gateway
@@ -48,8 +43,13 @@ STILL_NULL = "GET /api/v1/verify/{code} 200/end_reason: it gives {'type': 'strin
 """The only difference that breaks no client. Before 0.4 the member was described as null and nothing else, which the
 usual generators of clients cannot read. The value in the response is still null."""
 DESCRIBED_AS_NULL = ("0.1/openapi", "0.2/openapi", "0.3/openapi")
-REMOVED_NAMES = {"departments.sample": {"ALL_WARNINGS", "APPROVALS"}}
-"""The deliberate breaks, which the changelog names. The sample no longer has to ask for an approval's warnings."""
+REMOVED_NAMES = {
+    "departments.sample": {"ALL_WARNINGS", "APPROVALS"},
+    "contracts.errors": {"PauseNotAvailable"},
+    "contracts.release": {"GATED_SERVICES", "PREVIOUS"},
+}
+"""The deliberate breaks, which the changelog names. The sample no longer has to ask for an approval's warnings, and no
+feature waits for the end of an upgrade."""
 REMOVED_PACKAGE = "contracts.responses"
 """Another deliberate break. It repeated the types of `onehall.departments.api`, in the shape of our own RPCs."""
 
@@ -169,14 +169,3 @@ def test_packages_keep_their_released_public_names(release):
     unplanned = {module: names - REMOVED_NAMES.get(module, set()) for module, names in gone.items()}
     broken = {module: names for module, names in unplanned.items() if names}
     assert {module: names for module, names in broken.items() if not module.startswith(f"{REMOVED_PACKAGE}.")} == {}
-
-
-def test_the_gateway_of_the_previous_release_can_call_the_services():
-    """During an upgrade, the old gateway runs beside the new services. `released/calls.json` has its RPCs, each as the
-    number of its arguments and the names of others. Where it unpacks them, the fewest and the most that its own
-    services take are listed."""
-    services = {each.name: each for each in (IdentityService, CasesService, NotifyService, RatingService)}
-    for name, calls in released("calls").items():
-        service, method = name.split(".")
-        for positional, *named in calls:
-            inspect.signature(getattr(services[service], method)).bind(*range(1 + positional), **dict.fromkeys(named))

@@ -47,7 +47,6 @@ EXAMPLES = {
     "LocalRunsOnly": (),
     "DeliveryNotFailed": ("7", "delivered"),
     "WebhookTestUnderWay": ("hook",),
-    "PauseNotAvailable": ("hook",),
     "WebhookJustResumed": ("hook",),
     "BulletinActionNotAllowed": ("approve", "withdrawn"),
     "BulletinChanged": ("1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71", 4),

@@ -24,13 +24,13 @@ def submit_draft(tx: Transaction, draft_id: str, options: FilingOptions) -> File
     key = draft_access.require_id(draft_id)
     application = drafts.lock_application(tx, key, options)
     if application is None:
-        return require_filed(tx, key)
+        return _require_filed(tx, key)
     if tx.catalogue.get(application.item).is_joint:
         return FiledAsJointCase(is_joint=True, case=_submit_joint(tx, application, options))
-    return FiledAsCase(is_joint=False, case=submit_single(tx, application, options))
+    return FiledAsCase(is_joint=False, case=_submit_single(tx, application, options))
 
 
-def require_filed(tx: Transaction, draft_id: str) -> FiledDraft:
+def _require_filed(tx: Transaction, draft_id: str) -> FiledDraft:
     """Return what a draft that is gone has become. Raise `NotFound` if it was not filed."""
     if single := idempotency.case_filed_with(tx, draft_id):
         case, _ = single
@@ -41,8 +41,7 @@ def require_filed(tx: Transaction, draft_id: str) -> FiledDraft:
     raise NotFound("draft", draft_id)
 
 
-def submit_single(tx: Transaction, application: Application, options: FilingOptions) -> CaseView:
-    """File a locked draft as a single case. Raise `ItemIsJoint` if it is the draft of a joint item."""
+def _submit_single(tx: Transaction, application: Application, options: FilingOptions) -> CaseView:
     begun = tx.open_item(application.item, application.item_version)
     filing = prepare_filing(tx.catalogue, tx.actor, application, tx.places, begun)
     return submit_case(tx, filing, is_whole=options.get("is_whole", True), offer=options.get("offer"))

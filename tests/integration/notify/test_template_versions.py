@@ -9,7 +9,6 @@ from datetime import UTC, datetime
 from typing import Any
 
 import pytest
-from sqlalchemy import text
 
 from chassis.db.database import Database
 from chassis.migrate import migrate
@@ -19,9 +18,7 @@ from onehall.contracts.actors import Actor
 from services.notify import queries, store, template_versions
 from services.notify.custom_templates import commands as texts
 from services.notify.domain import INBOX
-from services.notify.kinds.fields import RATE
 from services.notify.locales import LOCALES
-from services.notify.rendering import ENVIRONMENT
 from tests.released.release_data import restore
 from tests.support.checks.sql_counter import counting
 from tests.support.repository import ROOT
@@ -132,24 +129,6 @@ def test_an_event_without_wording_leaves_the_others_readable(inbox: Inbox, monke
     monkeypatch.setattr(template_versions, "in_use", lambda: content)
     inbox.notify("case.limit-moved")
     assert [each["event"] for each in inbox.read()] == [EVENT]
-
-
-@pytest.mark.parametrize("value", ["", "something"])
-def test_stored_templates_render_with_the_variables_of_release_0_9(notify_database: Database, value: str) -> None:
-    """Version skew with 0.9: it renders our stored templates, during an upgrade and after a rollback."""
-    known = "number item department link progress missing until by due checked_by delivery valid_until"
-    known += " later_step place step successor time who hall starts_at queue_number counter collection"
-    variables = dict.fromkeys((*known.split(), *RATE), value)
-    with notify_database.transaction() as session:
-        template_versions.save_shipped(session)
-        rows = session.execute(text("SELECT about, version, texts FROM wordings")).all()
-    stored = {(row.about, row.version): row.texts for row in rows}
-    for event, template in template_versions.in_use().items():
-        for locale in LOCALES:
-            assert ENVIRONMENT.from_string(stored[event, template.version][locale]["subject"]).render(variables)
-            assert ENVIRONMENT.from_string(stored[event, template.version][locale]["body"]).render(variables)
-    accepted = ENVIRONMENT.from_string(stored[EVENT, template_versions.version_in_use(EVENT)]["en"]["body"])
-    assert "The next step is yours: Pay." in accepted.render(variables | {"step": "Pay"})
 
 
 def test_messages_with_current_templates_cost_one_statement(inbox: Inbox) -> None:

@@ -148,20 +148,6 @@ def town(cases_database: Database) -> Town:
     return town
 
 
-def test_a_filing_through_the_previous_gateway_can_be_repeated_through_this_one(town: Town) -> None:
-    """Version skew with 0.9: its gateway makes these calls, and leaves out the two choices that no partner has."""
-    id_number = new_id_number()
-    filing = town.filing(id_number, wants_officer=True, confirmations=[])
-    old = town.calls.by(Actor("org", "org", scopes=(FILE_SCOPE,), organisation=town.partner))
-    sent = {"reference": filing["reference"], "item_version": None, "documents": None, "consents": None}
-    identified = town._identify(id_number, APPLICANT)
-    known = {"applicant": identified["subject"], "account": identified["account"]}
-    asking = old.call(cases.get_partner_filing, ITEM, filing["form"], document_number=id_number, **sent)
-    assert asyncio.run(asking) is None
-    filed = asyncio.run(old.call(cases.submit_for_applicant, ITEM, filing["form"], **sent, **known))
-    assert town.bank.post("/cases", **filing)["number"] == filed["number"]
-
-
 def test_the_applicant_has_the_case_and_reads_who_has_filed_it(town: Town) -> None:
     number = new_id_number()
     filing = town.filing(number)

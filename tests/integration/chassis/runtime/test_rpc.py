@@ -11,7 +11,7 @@ import pytest
 from chassis.messaging import broker_topology
 from cli.local import health_check
 from gateway.rpc.broker import Broker
-from gateway.rpc.calls import Call, InternalError, UnknownMethod, result_of
+from gateway.rpc.calls import Call, InternalError, result_of
 from gateway.rpc.http_fallback import HttpTransport
 from onehall.contracts import topology
 from tests.support.servers.processes import SLOW, running, wait_until
@@ -69,16 +69,14 @@ def test_a_service_that_restarts_its_consumer_loses_no_call(amqp_uri, rating):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("call", "expected", "reason"),
+    ("call", "reason"),
     [
-        (Call("rating", "get_digits", (2,), {}), UnknownMethod, "MethodNotFound"),
-        (Call("rating", "get_letters", (2,), {"upper": True}), UnknownMethod, "IncorrectSignature"),
-        (Call("rating", "get_letters", ("two",), {}), InternalError, "TypeError"),
+        (Call("rating", "get_digits", (2,), {}), "MethodNotFound"),
+        (Call("rating", "get_letters", (2,), {"upper": True}), "IncorrectSignature"),
+        (Call("rating", "get_letters", ("two",), {}), "TypeError"),
     ],
 )
-def test_both_transports_distinguish_an_unknown_method_from_a_failure(
-    servers, amqp_uri, rating, call, expected, reason
-):
+def test_both_transports_name_the_reason_of_an_internal_error(servers, amqp_uri, rating, call, reason):
     async def get_replies() -> list[dict]:
         urls = {"rating": f"http://127.0.0.1:{servers.ports['rating']}"}
         http = HttpTransport(urls, servers.environment["ONEHALL_RPC_SECRET"], SLOW)
@@ -88,6 +86,5 @@ def test_both_transports_distinguish_an_unknown_method_from_a_failure(
         return replies
 
     for reply in asyncio.run(get_replies()):
-        with pytest.raises(InternalError, match=reason) as raised:
+        with pytest.raises(InternalError, match=reason):
             result_of(reply)
-        assert raised.type is expected

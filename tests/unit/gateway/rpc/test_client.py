@@ -16,7 +16,7 @@ from gateway.rpc import Call, ConnectionLost, InternalError, Rpc
 from gateway.rpc import broker as broker_module
 from gateway.rpc.broker import Broker
 from gateway.rpc.broker_probe import BrokerProbe
-from gateway.rpc.calls import UnknownMethod, result_of
+from gateway.rpc.calls import result_of
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.rpc.methods import cases
 from onehall.contracts.actors import Actor
@@ -107,9 +107,8 @@ def test_remote_error_is_raised_with_its_own_type(error: type[Exception]) -> Non
 
 
 def test_unknown_remote_error_becomes_an_internal_error() -> None:
-    with pytest.raises(InternalError, match="sqlalchemy") as raised:
+    with pytest.raises(InternalError, match="sqlalchemy"):
         result_of({"result": None, "error": {"exc_path": "sqlalchemy.exc.DBAPIError", "exc_args": [], "value": ""}})
-    assert not isinstance(raised.value, UnknownMethod)
 
 
 def test_ready_if_either_transport_reaches_the_services() -> None:

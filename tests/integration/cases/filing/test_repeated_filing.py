@@ -1,10 +1,10 @@
-"""A request that release 0.9 has filed returns the same case when it is repeated, through either gateway."""
+"""A repeated filing returns the same case, whichever release has stored the first one."""
 
 import pytest
 
 from gateway.api.cases.case_schemas import CaseFiling
 from gateway.api.joint.joint_schemas import JointFiling
-from onehall.contracts.errors import IdempotencyKeyReused, ItemIsJoint, NotFound
+from onehall.contracts.errors import IdempotencyKeyReused
 from services.cases.core import store
 from services.cases.core.joint_parts import store as joint_store
 from tests.support.cases.driver import Driver
@@ -59,20 +59,19 @@ def city(cases_database):
 
 
 @pytest.mark.parametrize(("item", "form", "sent", "digest"), REQUESTS)
-def test_a_request_with_a_digest_of_the_previous_release_returns_its_case(city, item, form, sent, digest):
+def test_a_request_keeps_its_released_digest_and_returns_its_case(city, item, form, sent, digest):
     if item == "birth":
-        old, new, body, load = "submit_joint_case", "submit_joint_application", JointFiling, joint_store.load_filed
+        method, body, load = "submit_joint_application", JointFiling, joint_store.load_filed
     else:
-        old, new, body, load = "submit_case", "submit_application", CaseFiling, store.load_filed
-    # Version skew with 0.9: its gateway sends this call
-    number = city.call(old, item, form, "key", **sent)["number"]
+        method, body, load = "submit_application", CaseFiling, store.load_filed
+    options = body(item=item, form=form, **sent).to_options()
+    number = city.call(method, item, form, "key", options=options)["number"]
     _, stored = city.do(load, city.citizen.subject, "key")
     assert stored.hex() == digest
 
-    options = body(item=item, form=form, **sent).to_options()
-    assert city.call(new, item, form, "key", options=options)["number"] == number
+    assert city.call(method, item, form, "key", options=options)["number"] == number
     with pytest.raises(IdempotencyKeyReused):
-        city.call(new, item, form | {"telephone": "13900000000"}, "key", options=options)
+        city.call(method, item, form | {"telephone": "13900000000"}, "key", options=options)
 
 
 @pytest.mark.parametrize(("item", "form", "is_joint"), [("sole-trader", SHOP, False), ("birth", BIRTH, True)])
@@ -81,20 +80,3 @@ def test_a_draft_is_filed_by_one_rpc_and_a_repeat_says_again_what_it_has_become(
     first, again = (city.call("submit_from_draft", draft, options={"is_whole": False}) for _ in range(2))
     assert (first["is_joint"], "parts" in first["case"]) == (is_joint, is_joint)
     assert (again["is_joint"], again["case"]["number"]) == (is_joint, first["case"]["number"])
-
-
-def test_the_previous_gateway_still_finds_the_right_rpc_for_a_draft(city):
-    """Version skew with 0.9: its API tries `submit_draft`, and after one of these two errors `submit_joint_draft`."""
-    joint = city.begin("birth", **BIRTH)
-    with pytest.raises(ItemIsJoint):
-        city.call("submit_draft", joint, is_whole=False)
-    number = city.call("submit_joint_draft", joint, is_whole=False)["number"]
-    with pytest.raises(NotFound):
-        city.call("submit_draft", joint, is_whole=False)
-    assert city.call("submit_joint_draft", joint, is_whole=False)["number"] == number
-
-    single = city.begin("sole-trader", **SHOP)
-    number = city.call("submit_draft", single, ["premises"], is_whole=False, revision=1)["number"]
-    assert city.call("submit_draft", single, ["premises"], is_whole=False, revision=1)["number"] == number
-    assert city.call("submit_from_draft", single)["case"]["number"] == number
-    assert "case.declared" in [entry["event"] for entry in city.history(number)]
