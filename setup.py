@@ -16,7 +16,6 @@ HERE = Path(__file__).resolve().parent
 MADE = ("gateway.styles.build", "gateway.printing.fonts.build")
 RUNBOOKS = ("docs/operate/run/runbook.md", "docs/zh-Hans/operate/run/runbook.md")
 record_commit = runpy.run_path(str(HERE / "onehall/contracts/release.py"))["record_commit"]
-write_alias_stubs = runpy.run_path(str(HERE / "deploy/departments/alias_stubs.py"))["write_alias_stubs"]
 
 
 def names(file: str) -> set[str]:
@@ -31,7 +30,7 @@ def locked(file: str) -> list[str]:
 
 
 class BuildWithGeneratedFiles(build_py):
-    """Adds styles, fonts, the runbook, the commit and type stubs. An editable install needs none of them from here."""
+    """Adds styles, fonts, the runbook and the commit. An editable install needs none of them from here."""
 
     def run(self) -> None:
         if not self.editable_mode:
@@ -40,7 +39,6 @@ class BuildWithGeneratedFiles(build_py):
         super().run()
         if not self.editable_mode:
             record_commit(Path(self.build_lib))
-            write_alias_stubs(Path(self.build_lib))
             for runbook in RUNBOOKS:
                 packaged = Path(self.build_lib, "gateway/pages/platform/monitoring", runbook)
                 packaged.parent.mkdir(parents=True, exist_ok=True)

@@ -20,10 +20,7 @@ PACKAGES = HERE / "packages"
 def copy_packages() -> None:
     shutil.rmtree(PACKAGES, ignore_errors=True)
     shutil.copytree(REPOSITORY / "onehall", PACKAGES / "onehall", ignore=shutil.ignore_patterns("__pycache__"))
-    for alias in (REPOSITORY / "deploy/aliases").glob("*.py"):
-        shutil.copy(alias, PACKAGES)
     runpy.run_path(str(REPOSITORY / "onehall/contracts/release.py"))["record_commit"](PACKAGES)
-    runpy.run_path(str(HERE / "alias_stubs.py"))["write_alias_stubs"](PACKAGES)
 
 
 if (REPOSITORY / "onehall/contracts").is_dir():

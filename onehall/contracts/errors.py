@@ -24,7 +24,7 @@ class ServiceError(Exception):
 
     @classmethod
     def path(cls) -> str:
-        """Return the `exc_path` of RPC replies. It has the module's top-level name, which every release knows."""
+        """Return the `exc_path` of RPC replies. It starts below the package `onehall`."""
         return f"{cls.__module__.removeprefix('onehall.')}.{cls.__qualname__}"
 
 

@@ -25,7 +25,7 @@ MORE_THAN_PREFETCH = 80
 
 DYING = """
 import os, signal, sys
-from departments import SqliteDedupe, Subscriber
+from onehall.departments import SqliteDedupe, Subscriber
 
 def handle(envelope):
     print(envelope.subject, flush=True)

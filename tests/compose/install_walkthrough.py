@@ -225,7 +225,15 @@ class FirstHour:
         bearer = {"Authorization": f"Bearer {token['access_token']}"}
         httpx2.post(f"{self.base}/api/v1/subscriptions", json=subscription, headers=bearer).raise_for_status()
         broker = self._shell("docker compose port rabbitmq 5671").strip().replace("0.0.0.0", "127.0.0.1")  # noqa: S104
-        command = ["departments", "--department", "civil-affairs", "--subscription", "all", "--issuer", self.base]
+        command = [
+            "onehall.departments",
+            "--department",
+            "civil-affairs",
+            "--subscription",
+            "all",
+            "--issuer",
+            self.base,
+        ]
         command += ["--client-id", client_id, "--amqp-uri", f"amqps://{broker}/"]
         given = {"ONEHALL_CLIENT_SECRET": secret, "SSL_CERT_FILE": str(self.authorities)}
         with running(command, given):

@@ -41,17 +41,17 @@ def _facts(parameter: click.Parameter) -> list[str]:
 
 def names(package: str) -> Iterator[tuple[str, list[str]]]:
     """Yield each module of the package with its public names, which include the members of its classes. A package also
-    has names that it imports for others."""
-    root = importlib.import_module(package)
-    found = pkgutil.walk_packages(root.__path__, f"{package}.")
-    for name in (package, *(each.name for each in found if not each.name.endswith("__main__"))):
-        yield name, sorted(_names(importlib.import_module(name)))
+    has names that it imports for others. Modules are named from `onehall` down, as `contracts.events`."""
+    root = importlib.import_module(f"onehall.{package}")
+    found = pkgutil.walk_packages(root.__path__, f"{root.__name__}.")
+    for name in (root.__name__, *(each.name for each in found if not each.name.endswith("__main__"))):
+        yield name.removeprefix("onehall."), sorted(_names(importlib.import_module(name)))
 
 
 def _names(module: ModuleType) -> Iterator[str]:
     for name, value in vars(module).items():
         home = getattr(value, "__module__", module.__name__)
-        is_reexported = hasattr(module, "__path__") and str(home).startswith(("onehall", "contracts", "departments"))
+        is_reexported = hasattr(module, "__path__") and str(home).startswith("onehall")
         if name.startswith("_") or inspect.ismodule(value) or not (home == module.__name__ or is_reexported):
             continue
         yield name

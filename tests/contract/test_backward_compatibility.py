@@ -164,6 +164,8 @@ def test_commands_accept_their_released_options(release):
 
 @pytest.mark.parametrize("release", list_released("offered"))
 def test_packages_keep_their_released_public_names(release):
+    """They are imported with `onehall.` in front. The top-level aliases are a deliberate break: they shadowed
+    departments' own packages."""
     now = dict(public_interface.names("contracts")) | dict(public_interface.names("departments"))
     gone = {module: set(names) - set(now.get(module, ())) for module, names in released(release)["names"].items()}
     unplanned = {module: names - REMOVED_NAMES.get(module, set()) for module, names in gone.items()}

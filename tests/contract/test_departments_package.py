@@ -21,21 +21,15 @@ COMMANDS = ("onehall-subscribe", "onehall-dead", "onehall-trigger", "onehall-ans
 DEPENDENCIES = ("click", "pika", "joserfc", "cryptography", "cffi", "_cffi_backend*")
 QUEUE_MACHINE_EXTRA = ("httpx2*", "idna", "anyio", "typing_extensions.py")
 
-SAME_MODULES = """
-import importlib, logging, pickle, pkgutil
-for alias in ("contracts", "departments"):
-    for module in pkgutil.walk_packages(importlib.import_module(alias).__path__, f"{alias}."):
-        assert importlib.import_module(module.name) is importlib.import_module(f"onehall.{module.name}")
-import contracts.errors, departments, onehall
-assert onehall.Subscriber is departments.Subscriber
-assert pickle.loads(b"ccontracts.envelope\\nEnvelope\\n.") is onehall.Envelope
-print(contracts.errors.NotFound.path(), *sorted(name for name in logging.root.manager.loggerDict if "depart" in name))
+LOGGERS = """
+import logging, onehall.departments.feed, onehall.departments.renewal, onehall.departments.subscriber
+print(*sorted(name for name in logging.root.manager.loggerDict if name.startswith("departments")))
 """
 
 TYPED_PROGRAM = """
-from contracts.events import CaseClosed
-from departments import Api
-from departments.api import Case
+from onehall.contracts.events import CaseClosed
+from onehall.departments import Api
+from onehall.departments.api import Case
 import onehall
 
 def read(api: Api, event: CaseClosed, case: Case) -> tuple[onehall.Api, onehall.CaseClosed, object]:
@@ -48,7 +42,7 @@ def wheel(tmp_path_factory):
     """The wheel, built by way of the source distribution."""
     checkout = tmp_path_factory.mktemp("checkout")
     ignored = shutil.ignore_patterns("__pycache__", "packages", "build")
-    for name in ("onehall", "deploy/departments", "deploy/aliases"):
+    for name in ("onehall", "deploy/departments"):
         shutil.copytree(ROOT / name, checkout / name, ignore=ignored)
     (checkout / ".git").mkdir()
     (checkout / ".git" / "HEAD").write_text(f"{'1a2b3c' * 6}4d5e\n")
@@ -91,16 +85,15 @@ def project(wheel, tmp_path_factory):
 @pytest.mark.slow
 def test_the_wheel_has_nothing_of_the_platform(wheel, tmp_path):
     shutil.unpack_archive(wheel, tmp_path, "zip")
-    aliases = {"contracts.py", "departments.py", "contracts-stubs", "departments-stubs"}
     metadata = f"onehall_departments-{VERSION}.dist-info"
-    assert {path.name for path in tmp_path.iterdir()} == {"onehall", metadata, *aliases}
-    library = {"__init__.py", "import_aliases.py", "py.typed", "contracts", "departments"}
+    assert {path.name for path in tmp_path.iterdir()} == {"onehall", metadata}
+    library = {"__init__.py", "py.typed", "contracts", "departments"}
     assert {path.name for path in (tmp_path / "onehall").iterdir()} == library
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("location", ["folder", "site_packages"])
-def test_the_library_works_in_a_project_with_packages_named_like_its_aliases(location, wheel, tmp_path):
+def test_the_library_works_in_a_project_with_packages_named_like_its_subpackages(location, wheel, tmp_path):
     project = Project(tmp_path)
     for name in ("contracts", "departments"):
         package = getattr(project, location) / name
@@ -120,19 +113,17 @@ def test_the_library_works_in_a_project_with_packages_named_like_its_aliases(loc
 
 
 @pytest.mark.slow
-def test_released_names_give_the_same_modules_error_paths_and_loggers(project):
-    loggers = ["departments", "departments.feed", "departments.renewal", "departments.subscriber"]
-    assert project.run("python", "-c", SAME_MODULES).split() == ["contracts.errors.NotFound", *loggers]
+def test_the_loggers_have_their_documented_names(project):
+    assert project.run("python", "-c", LOGGERS).split() == [
+        "departments",
+        "departments.feed",
+        "departments.renewal",
+        "departments.subscriber",
+    ]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("module", ["departments", "departments.answering", "departments.sample"])
-def test_released_names_run_as_commands(module, project):
-    assert "usage:" in project.run("python", "-m", module, "--help").lower()
-
-
-@pytest.mark.slow
-def test_released_names_keep_their_types(project):
+def test_a_type_checker_sees_the_librarys_types(project):
     command = [sys.executable, "-m", "mypy", "--strict", "--python-executable", project.python, "-c", TYPED_PROGRAM]
     output = subprocess.run(command, cwd=project.folder, capture_output=True, text=True, check=False).stdout
     assert re.findall(r"error: (.+?)  \[", output) == ['TypedDict "Case" has no key "state"']

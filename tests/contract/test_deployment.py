@@ -601,10 +601,9 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     listed = subprocess.run(["git", "ls-files", *packages], cwd=ROOT, capture_output=True, text=True, check=True)
     files = [name for name in listed.stdout.splitlines() if (ROOT / name).is_file()]
     locks = ("requirements/production.lock", "requirements/development.lock", "requirements/local.in")
-    recipe = ("pyproject.toml", "setup.py", "MANIFEST.in", "deploy/departments/alias_stubs.py")
-    aliases = ("deploy/aliases/contracts.py", "deploy/aliases/departments.py")
+    recipe = ("pyproject.toml", "setup.py", "MANIFEST.in")
     runbooks = re.findall(r"^!(docs/.+)", (ROOT / ".dockerignore").read_text(), re.MULTILINE)
-    for name in (*files, *locks, *recipe, *aliases, *runbooks, "README.md", "LICENSE"):
+    for name in (*files, *locks, *recipe, *runbooks, "README.md", "LICENSE"):
         (tmp_path / "source" / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, tmp_path / "source" / name)
     for made in ("gateway/static/build", "gateway/printing/fonts/build"):
@@ -623,7 +622,7 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     packed = set(zipfile.ZipFile(wheel).namelist())
     # the sources of the styles are needed only for building
     assert {name for name in files if not name.startswith("gateway/styles/")} - packed == set()
-    assert {"contracts.py", "departments.py", "departments-stubs/api.pyi"} <= packed
+    assert {name.partition("/")[0] for name in packed if ".dist-info/" not in name} == set(packages)
     assert [name for name in packed if name.startswith("gateway/fonts/")] == []
 
     zipfile.ZipFile(wheel).extractall(tmp_path / "installed")

@@ -12,7 +12,7 @@ from pathlib import Path
 from tests.support.repository import ROOT
 
 PAGE = ROOT / "docs/integrate/compatibility.md"
-PUBLIC = ("onehall", "departments", "contracts")
+PUBLIC = ("onehall",)
 INTERNAL = ("chassis", "cli", "gateway", "services")
 
 Import = tuple[str, str | None]
@@ -52,11 +52,6 @@ def test_the_guides_import_only_what_is_public():
     # this recipe's example is a module of the gateway itself
     guides = set((ROOT / "docs").rglob("*.md")) - {ROOT / "docs/develop/recipes/pages.md"}
     assert within(INTERNAL, imports_of(*guides)) - imports_of(PAGE) == set()
-
-
-def test_the_guides_import_no_alias():
-    """A department's project may have packages with these names."""
-    assert within(("departments", "contracts"), imports_of(*(ROOT / "docs").rglob("*.md"))) == set()
 
 
 def test_the_example_of_a_seal_adapter_imports_only_what_is_public():

@@ -16,9 +16,9 @@ pytestmark = pytest.mark.long
 FOLDER = "deploy/departments"
 SCRIPT = """
 import importlib.util, sys
-import contracts.events, departments, onehall
-assert onehall.Subscriber is departments.Subscriber
-assert onehall.CaseClosed is contracts.events.CaseClosed
+import onehall.contracts.events, onehall.departments
+assert onehall.Subscriber is onehall.departments.Subscriber
+assert onehall.CaseClosed is onehall.contracts.events.CaseClosed
 print(*(name for name in ("nameko", "psycopg2", "sqlalchemy", "chassis", "services") if importlib.util.find_spec(name)))
 """
 

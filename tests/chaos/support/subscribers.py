@@ -54,7 +54,7 @@ def listening(
     queue = topology.subscription_queue(department, subscription).name
     output = folder / queue
     broker = platform.environment["AMQP_URI"].rpartition("@")[2]
-    command = ["departments", "--department", department, "--subscription", subscription]
+    command = ["onehall.departments", "--department", department, "--subscription", subscription]
     command += ["--amqp-uri", f"amqp://{broker}"]
     command += ["--issuer", platform.environment["ONEHALL_BASE_URL"], "--client-id", f"dept-{department}"]
     command += ["--dedupe", f"{output}.sqlite"]

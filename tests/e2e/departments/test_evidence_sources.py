@@ -167,7 +167,7 @@ def test_a_hospital_answers_over_the_bus_and_is_notified_there_of_a_refusal(
 
     # the same with the command, which programs in any language can call
     (tmp_path / "request.json").write_text(json.dumps(request))
-    command = (sys.executable, "-m", "departments.answering", "--department", OWNER)
+    command = (sys.executable, "-m", "onehall.departments.answering", "--department", OWNER)
     options = ("--request", str(tmp_path / "request.json"), "--issuer", base, "--client-id", name)
     environment = os.environ | {"ONEHALL_AMQP_URI": amqp_uri, "ONEHALL_CLIENT_SECRET": SECRET}
     payload = json.dumps({"result": "provided", "fields": fields})

@@ -422,7 +422,7 @@ def test_the_command_waits_for_disk_space(amqp_uri: str, queue: Queue, tmp_path:
     path = tmp_path / "events"
     arguments = ("--department", queue.department, "--count", "3")
     # a limit for the size of files behaves like a full disk, and the test can change it
-    program = f"ulimit -S -f 1; exec {sys.executable} -m departments $@ >> {path}"
+    program = f"ulimit -S -f 1; exec {sys.executable} -m onehall.departments $@ >> {path}"
     path.write_text("#" * (1_000 - len(whole) // 2) + "\n")
     command = Command(amqp_uri, *arguments, program=("bash", "-c", program, "bash"))
     assert command.process.stderr

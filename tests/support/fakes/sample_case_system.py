@@ -32,7 +32,7 @@ MAX_BATCH_SIZE = 100
 _PROGRAM = """
 import json, os, threading, time
 from pathlib import Path
-from departments import sample
+from onehall.departments import sample
 
 def decide_all():
     database, official = sample.open_database(), ("8017", "欧阳明")

@@ -190,7 +190,7 @@ class Command:
         self,
         amqp_uri: str,
         *arguments: str,
-        program: Sequence[str] = (sys.executable, "-m", "departments"),
+        program: Sequence[str] = (sys.executable, "-m", "onehall.departments"),
         **environment: str,
     ) -> None:
         self.process = subprocess.Popen(

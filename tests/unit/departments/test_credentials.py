@@ -197,7 +197,7 @@ def test_proxy_of_the_environment_is_the_fallback_for_a_failed_direct_connection
             searched.append(url)
             return f"http://office:p%40ss@127.0.0.1:{proxy.server_port}" if host_port in url else None
 
-        monkeypatch.setattr("departments.servers.proxy_for", proxy_for)
+        monkeypatch.setattr("onehall.departments.servers.proxy_for", proxy_for)
         assert ClientCredentials(provider.issuer, "dept-civil-affairs", SECRET).fetch_token().value == "a-token"
         assert connects == [(host_port, f"Basic {b64encode(b'office:p@ss').decode()}")] * 2
 

@@ -136,7 +136,7 @@ warnings.simplefilter("ignore")
 import eventlet
 eventlet.monkey_patch()
 from chassis.domain.masking import mask
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 
 turns = []
 def work():
