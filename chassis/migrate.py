@@ -16,7 +16,6 @@ import psycopg2
 from psycopg2.errors import UndefinedTable
 
 from chassis.config.settings import database_url
-from chassis.crypto import key_ids
 from chassis.db.postgres import DISABLE_TIMEOUTS, TCP_TIMEOUTS
 from chassis.db.version_skew import OlderReleaseMayRun, require_supported_skew
 from chassis.messaging.event_history import LAST_POSITION, first_partitions
@@ -109,9 +108,6 @@ def create(service: str) -> None:
         if service in release.GATED_SERVICES:
             # no earlier release has ever used this database
             cursor.execute("INSERT INTO finished_releases (version) VALUES (%s)", (release.VERSION,))
-        if service in key_ids.SERVICES:
-            # a new platform encrypts from its first start
-            cursor.execute("INSERT INTO first_release (version) VALUES (%s)", (release.VERSION,))
         if service in topology.publishers():
             cursor.execute("SELECT (now() AT TIME ZONE 'UTC')::date")
             ((today,),) = cursor.fetchall()

@@ -47,14 +47,8 @@ def service_of(kind: KeyKind) -> KeyService:
 
 
 def read_keys(environment: Mapping[str, str], kind: KeyKind) -> tuple[str | None, str | None]:
-    """Return the current key and the second one of a rotation.
-
-    Without a key of its own, `rating` uses that of `cases`, so that the settings of release 0.8 are enough.
-    """
+    """Return the current key and the second one of a rotation."""
     key, other = environment.get(variable_of(kind)), environment.get(variable_of(kind, is_other=True))
-    if kind == "rating" and not key:
-        key, other_of_cases = read_keys(environment, "cases")
-        other = other or other_of_cases
     return key or None, other or None
 
 
@@ -68,10 +62,9 @@ def describe(keys: Iterable[KeyRef]) -> str:
 
 
 def describe_missing(kind: KeyKind, ids: Sequence[str]) -> str:
-    hint = " It may be the value of ONEHALL_CASES_KEY, which is the default." if kind == "rating" else ""
     return (
         f"{variable_of(kind)}: stored data needs the key {' and '.join(ids)}, which is neither this setting nor"
-        f" {variable_of(kind, is_other=True)}.{hint} Set it from your copy of the keys. Only if it is lost for good,"
+        f" {variable_of(kind, is_other=True)}. Set it from your copy of the keys. Only if it is lost for good,"
         f" start `{service_of(kind)}` with ONEHALL_LOST_KEYS={','.join(ids)} (docs/operate/run/keys.md)"
     )
 

@@ -1,1 +1,1 @@
-"""The record of the keys that stored data depends on, and the gate that lets encryption begin."""
+"""The record of the keys that stored data depends on."""

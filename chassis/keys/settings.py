@@ -1,9 +1,4 @@
-"""The settings that `cases` and `rating` share about their keys.
-
-Without a key of its own, `rating` uses the key of `cases`. So a new platform encrypts even with the settings of
-release 0.8. The cost is that Compose and Kubernetes pass the key of `cases` to `rating`. The risk is limited,
-because `rating` has no access to the database of `cases`.
-"""
+"""The settings that `cases` and `rating` share about their keys."""
 
 from __future__ import annotations
 

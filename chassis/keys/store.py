@@ -7,44 +7,27 @@ which keys it depends on, and `onehall key reseal` whether any process still wri
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import Final
 
 from sqlalchemy import text
 
-from chassis.crypto.key_ids import KINDS, SERVICES, KeyKind, KeyRef
-from chassis.db import feature_gates
+from chassis.crypto.key_ids import KINDS, KeyKind, KeyRef
 from chassis.db.database import Session
-from onehall.contracts.release import release_of
 
-FORMS_RELEASE: Final = "0.8.0"
-TEXTS_RELEASE: Final = "0.9.0"
-"""The releases that began to encrypt forms and files, and free text."""
-
-_READ_GATE: Final = text("""
-    SELECT (SELECT min(version) FROM first_release) AS first_release,
-        bool_or(used_since IS NOT NULL OR (id = :id AND verified_at IS NOT NULL)) AS allows_forms,
-        bool_or(encrypts_texts OR (id = :id AND is_verified_for_texts)) AS allows_texts
-    FROM encryption_keys WHERE kind = :kind
-""")
 _CLAIM: Final = text("""
-    INSERT INTO encryption_keys AS known (kind, id, used_since, claimed_at, encrypts_texts)
-    VALUES (:kind, :id, CASE WHEN :encrypts THEN now() END, now(), :encrypts_texts)
+    INSERT INTO encryption_keys AS known (kind, id, used_since, claimed_at) VALUES (:kind, :id, now(), now())
     ON CONFLICT (kind, id) DO UPDATE
-    SET used_since = coalesce(known.used_since, excluded.used_since), claimed_at = now(), lost_at = NULL,
-        encrypts_texts = known.encrypts_texts OR excluded.encrypts_texts
+    SET used_since = coalesce(known.used_since, now()), claimed_at = now(), lost_at = NULL
 """)
 _LIST: Final = text("""
-    SELECT kind, id, now() - used_since, now() - claimed_at, verified_at IS NOT NULL, lost_at IS NOT NULL, files_left,
-        is_verified_for_texts, encrypts_texts
+    SELECT kind, id, now() - used_since, now() - claimed_at, verified_at IS NOT NULL, lost_at IS NOT NULL, files_left
     FROM encryption_keys ORDER BY claimed_at DESC NULLS LAST, kind, id
 """)
 _VERIFY: Final = text("""
-    INSERT INTO encryption_keys AS known (kind, id, verified_at, is_verified_for_texts)
-    VALUES (:kind, :id, now(), :for_texts)
-    ON CONFLICT (kind, id) DO UPDATE
-    SET verified_at = now(), is_verified_for_texts = known.is_verified_for_texts OR :for_texts
+    INSERT INTO encryption_keys (kind, id, verified_at) VALUES (:kind, :id, now())
+    ON CONFLICT (kind, id) DO UPDATE SET verified_at = now()
 """)
 _RETIRE: Final = text("""
     UPDATE encryption_keys SET used_since = NULL, claimed_at = NULL, lost_at = NULL, files_left = NULL
@@ -65,59 +48,15 @@ class KnownKey:
     is_lost: bool
     files_left: int | None
     """About how many files are not encrypted with this key yet."""
-    is_verified_for_texts: bool
-    """Whether the copy was also checked against the database of `rating`, which release 0.8 never did."""
-    encrypts_texts: bool
 
     @property
     def is_needed(self) -> bool:
         return self.used_for is not None and not self.is_lost
 
-    @property
-    def waits_for_copy(self) -> bool:
-        """Whether something stays plain until `onehall key verify` has run."""
-        if self.ref.kind in SERVICES:
-            return not (self.encrypts_texts or self.is_verified_for_texts)
-        return self.used_for is None and not self.is_verified
 
-
-@dataclass(frozen=True, slots=True)
-class Claim:
-    encrypts: bool = False
-    """Whether the key is in use: for forms, for files, or in `rating` for free text."""
-    encrypts_texts: bool = False
-
-
-def claim(session: Session, kind: KeyKind, key_id: str) -> Claim:
-    """Return what the caller may encrypt with this key, which is then recorded as in use. Commit before writing.
-
-    A platform encrypts at once what its first release could encrypt. The rest begins when the upgrade is finished, and
-    a separate copy of the keys is verified. A later key does not wait, so that a rotation never brings plaintext back.
-    """
-    key = {"kind": kind, "id": key_id}
-    gate = session.execute(_READ_GATE, key).one()
-    if kind in SERVICES and _has_begun(session, TEXTS_RELEASE, gate.first_release, gate.allows_texts):
-        granted = Claim(encrypts=True, encrypts_texts=True)
-    elif kind == "rating":
-        # it has nothing but free text
-        granted = Claim()
-    else:
-        granted = Claim(encrypts=_has_begun(session, FORMS_RELEASE, gate.first_release, gate.allows_forms))
-    session.execute(_CLAIM, key | asdict(granted))
-    return granted
-
-
-def _has_begun(session: Session, release: str, first_release: str | None, is_verified_or_used: bool | None) -> bool:
-    """Return whether the encryption that this release has brought is on."""
-    is_new_platform = first_release is not None and release_of(first_release) >= release_of(release)
-    if not (is_new_platform or is_verified_or_used):
-        return False
-    return feature_gates.is_finished(session, release)
-
-
-def may_encrypt_texts(session: Session, key: KnownKey) -> bool:
-    """Also true in the seconds between the operator's last command and the service's next claim."""
-    return not key.waits_for_copy and feature_gates.is_finished(session, TEXTS_RELEASE)
+def claim(session: Session, kind: KeyKind, key_id: str) -> None:
+    """Record that this key is in use. Commit before writing with it."""
+    session.execute(_CLAIM, {"kind": kind, "id": key_id})
 
 
 def list_keys(session: Session) -> list[KnownKey]:
@@ -135,14 +74,14 @@ def find_current(known: Sequence[KnownKey], kind: KeyKind) -> KnownKey | None:
 
 
 def select_to_keep(known: Sequence[KnownKey]) -> set[KeyRef]:
-    """Return the keys that stored data needs, or will need once encryption begins."""
+    """Return the keys that stored data needs, and the current ones."""
     current = [find_current(known, kind) for kind in KINDS]
     return {key.ref for key in known if key.is_needed or key in current}
 
 
-def save_verified(session: Session, keys: Iterable[KeyRef], *, for_texts: bool) -> None:
+def save_verified(session: Session, keys: Iterable[KeyRef]) -> None:
     for key in sorted(keys):
-        session.execute(_VERIFY, key._asdict() | {"for_texts": for_texts})
+        session.execute(_VERIFY, key._asdict())
 
 
 def retire(session: Session, key: KeyRef, idle_for: timedelta) -> bool:

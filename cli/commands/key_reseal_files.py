@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from datetime import timedelta
 from typing import Final
 
 import click
@@ -39,20 +38,16 @@ _SAMPLE: Final = {
 
 
 def begin(database: Database, held: Sequence[str]) -> str | None:
-    """Check the keys. Return why files stay as they are, or None if this platform encrypts them."""
+    """Check the keys. Return why files stay as they are, or None if they can be re-encrypted."""
     known = key_claims.list_known(database, "files")
-    current = known.get(held[0]) if held else None
+    current = known.get(held[0])
     is_claimed = current is not None and current.idle_for is not None
     if not is_claimed and not any(key.is_needed for key in known.values()):
         # the gateway could not read what only this command has the key for
-        reason = "the gateway has not started with this ONEHALL_FILES_KEY" if held else "ONEHALL_FILES_KEY is not set"
+        reason = "the gateway has not started with this ONEHALL_FILES_KEY"
         click.echo(f"files are left as they are: {reason}")
         return reason
-    if not key_claims.claim(database, "files", held).encrypts:
-        click.echo("files are left as they are, until `onehall upgrade finish` and `onehall key verify` have run")
-        return "`onehall upgrade finish` and `onehall key verify` must run first"
-    # a gateway that has not heard of it yet would write plain files behind this run
-    key_claims.wait_for_processes((current.used_for if current else None) or timedelta(0))
+    key_claims.claim(database, "files", held)
     return None
 
 

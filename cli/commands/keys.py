@@ -15,7 +15,7 @@ from typing import Any
 import click
 
 from chassis.crypto.encryption import DataCipher, InvalidEncryptionKey
-from chassis.crypto.key_ids import KeyKind, KeyRef, KeyService, key_id
+from chassis.crypto.key_ids import KINDS, KeyKind, KeyRef, KeyService, key_id
 from chassis.db import key_rotation
 from chassis.db.database import Database
 from chassis.db.key_rotation import EncryptedColumn
@@ -32,7 +32,7 @@ from cli.common.identity_context import (
     notice_keys,
     vault,
 )
-from cli.common.settings_and_databases import cases_database, database_of, has_rating_database, identity_database
+from cli.common.settings_and_databases import cases_database, database_of, identity_database
 from cli.common.tables import (
     Column,
     print_table,
@@ -158,10 +158,9 @@ def reseal() -> None:
     # think that it is complete
     keys_of_cases = _keys_of_cases()
     outcome = _Outcome()
-    keys_of_rating = None
     has_files = False
     if keys_of_cases:
-        keys_of_rating = _claim_rating_key(outcome)
+        _claim_rating_key()
         has_files = _claim_keys_of_cases(outcome)
     else:
         outcome.skipped.append("the data of cases and ratings, because ONEHALL_CASES_DATABASE_URL is not set")
@@ -176,10 +175,8 @@ def reseal() -> None:
     outcome.changed += codes + count
     if undecryptable:
         lost.append(f"{undecryptable} ID numbers, phone numbers or email addresses (ONEHALL_COOKIE_KEY)")
-    if keys_of_rating:
-        # first, because `rating` may use the key of `cases`, which the operator is told to remove next
-        lost += _reseal_rating(keys_of_rating, began, outcome)
     if keys_of_cases:
+        lost += _reseal_rating(keys_of_cases["rating"], began, outcome)
         webhook_cipher = partial(cipher_under, keys_of_cases["webhook"])
         lost += _reencrypt_columns(cases_database(), "webhook", OF_CASES["webhook"], webhook_cipher, outcome)
         lost += _reseal_cases(keys_of_cases["cases"], began, outcome)
@@ -223,17 +220,10 @@ def _claim_keys_of_cases(outcome: _Outcome) -> bool:
     return reason is None
 
 
-def _claim_rating_key(outcome: _Outcome) -> tuple[str, str | None] | None:
-    if not has_rating_database():
-        skipped = "ratings and messages, because ONEHALL_RATING_DATABASE_URL is not set"
-        if len(_ids_of("cases")) > 1:
-            skipped += " (keep ONEHALL_OTHER_CASES_KEY, which they may still need)"
-        outcome.skipped.append(skipped)
-        return None
+def _claim_rating_key() -> None:
     database = database_of("rating")
     _require_previous_idle(database, "rating")
     _claim_if_in_use(database, "rating")
-    return keys_of("rating")
 
 
 def _require_previous_idle(database: Database, kind: KeyKind) -> None:
@@ -295,10 +285,10 @@ OF_CASES: dict[KeyKind, tuple[EncryptedColumn, ...]] = {
 
 
 def _keys_of_cases() -> dict[KeyKind, tuple[str, str | None]]:
-    """Return the keys that encrypt data of `cases`, by their names. If neither these keys nor that database are set in
-    the environment, the result is empty. Raise `ClickException` if only some of this is set and a key is missing."""
-    known = {name: keys_of(name) for name in OF_CASES}
-    if not any(known.values()) and not keys_of("files") and not os.environ.get("ONEHALL_CASES_DATABASE_URL"):
+    """Return the keys that encrypt cases, ratings and files, by their names. If neither these keys nor the database of
+    `cases` are set, the result is empty. Raise `ClickException` if only some of this is set and a key is missing."""
+    known = {name: keys_of(name) for name in KINDS if name != "cookie"}
+    if not any(known.values()) and not os.environ.get("ONEHALL_CASES_DATABASE_URL"):
         click.echo("the data of cases is left out: ONEHALL_CASES_DATABASE_URL is not set")
         return {}
     if missing := [key_name(name) for name, keys in known.items() if keys is None]:

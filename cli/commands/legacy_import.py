@@ -265,15 +265,13 @@ def cases_transaction(database: Database, catalogue: Catalogue, now: datetime) -
     other = limits.other_cases_key
     key = limits.cases_key.get_secret_value()
     # in a transaction of its own, because it locks a row that all replicas update
-    claim = key_claims.claim(database, "cases", ids_of(limits.cases_key, other))
+    key_claims.claim(database, "cases", ids_of(limits.cases_key, other))
     with database.transaction() as session:
         yield Transaction(
             session=session,
             actor=SYSTEM,
             now=now,
             ciphers=ciphers_of(key, other.get_secret_value() if other else None),
-            encrypts_forms=claim.encrypts,
-            encrypts_texts=claim.encrypts_texts,
             read_catalogue=lambda: catalogue,
             calendars=published(limits.calendar_file),
             rules=Rules(

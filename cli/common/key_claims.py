@@ -13,7 +13,7 @@ from chassis.config import settings
 from chassis.crypto.key_ids import CLAIM_SECONDS, KeyKind, KeyRef, describe, describe_missing, variable_of
 from chassis.db.database import Database
 from chassis.keys import store
-from chassis.keys.store import Claim, KnownKey
+from chassis.keys.store import KnownKey
 from chassis.util.poll_intervals import scaled
 from cli.common.identity_context import note_change
 from cli.common.progress import Progress
@@ -26,21 +26,21 @@ LEASE: Final = timedelta(seconds=scaled(3 * CLAIM_SECONDS))
 """Every running process renews its claim within this time."""
 
 
-def claim(database: Database, kind: KeyKind, held: Sequence[str]) -> Claim:
-    """Return what to encrypt with the first of these key ids. Fail if stored data needs another one."""
+def claim(database: Database, kind: KeyKind, held: Sequence[str]) -> None:
+    """Record that the first of these key ids is in use. Fail if stored data needs a key that is not among them."""
     with database.transaction() as session:
         if missing := store.list_missing(session, kind, held):
             raise click.ClickException(describe_missing(kind, missing))
-        if not held:
-            return Claim()
-        return Claim(files_key.claim(session, held[0])) if kind == "files" else store.claim(session, kind, held[0])
+        if kind == "files":
+            files_key.claim(session, held[0])
+        else:
+            store.claim(session, kind, held[0])
 
 
 def open_file_store() -> FileStore:
-    """Return the store, which encrypts if the gateway does."""
     files, database = FileStore.of(settings.load(FileSettings)), cases_database()
     try:
-        files.allow_writes(encrypts=claim(database, "files", files.keys.ids).encrypts)
+        claim(database, "files", files.keys.ids)
     finally:
         database.dispose()
     return files

@@ -64,9 +64,3 @@ def cases_database() -> Database:
 def database_of(service: str) -> Database:
     settings.load_local_environment()
     return Database(settings.database_url(service), pool_size=1)
-
-
-def has_rating_database() -> bool:
-    """`upgrade finish` and `key` must also work without it, because release 0.8 did not require it for them."""
-    settings.load_local_environment()
-    return bool(os.environ.get("ONEHALL_RATING_DATABASE_URL"))

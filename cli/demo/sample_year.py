@@ -18,13 +18,12 @@ import click
 from sqlalchemy import text
 
 from chassis.config import settings
-from chassis.crypto.key_ids import key_id
+from chassis.crypto.key_ids import ids_of
 from chassis.db.database import Database, Session
 from chassis.domain import places_file
 from chassis.domain.calendars import Calendars, published
 from chassis.domain.places import Places
 from chassis.domain.working_days import day_of
-from chassis.keys.settings import keys_in
 from chassis.messaging import event_history
 from chassis.util import clock
 from cli.commands.legacy_import import cases_transaction
@@ -64,7 +63,7 @@ from services.identity.people.staff.queries import find
 from services.notify.domain import INBOX
 from services.notify.preferences import commands as preferences
 from services.notify.settings import DEFAULT_ZONE
-from services.rating.encryption import WITHOUT_KEY, ciphers_of
+from services.rating.encryption import ciphers_in
 from services.rating.settings import RatingSettings
 from services.rating.statistics.snapshots import make_snapshot
 from services.rating.topics.nightly_job import group_month
@@ -300,17 +299,6 @@ def _load_rating_context() -> tuple[Calendars, RatingSettings, Places]:
 @contextmanager
 def _in_rating() -> Iterator[RatingTransaction]:
     calendars, chosen, places = _load_rating_context()
-    keys = keys_in(chosen, "rating")
-    ciphers = ciphers_of(*keys) if keys else WITHOUT_KEY
-    claim = key_claims.claim(_database("rating"), "rating", [key_id(key) for key in keys or () if key])
+    key_claims.claim(_database("rating"), "rating", ids_of(chosen.rating_key, chosen.other_rating_key))
     with _database("rating").transaction() as session:
-        yield RatingTransaction(
-            session,
-            SYSTEM,
-            clock.now(),
-            calendars,
-            chosen,
-            places,
-            ciphers=ciphers,
-            encrypts_texts=claim.encrypts_texts,
-        )
+        yield RatingTransaction(session, SYSTEM, clock.now(), calendars, chosen, ciphers_in(chosen), places)

@@ -39,7 +39,7 @@ class StoredObject(NamedTuple):
 
 
 class FileKeys:
-    """The keys of a process: none, the current one, or during a rotation also a second one."""
+    """The keys of a process: the current one, and during a rotation a second one."""
 
     def __init__(self, *keys: str) -> None:
         self._keys = {key_id(key): derive(key, _PURPOSE) for key in keys}

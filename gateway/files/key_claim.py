@@ -1,4 +1,4 @@
-"""Asks `cases` whether files are encrypted yet, and lets it record the key before anything is written with it."""
+"""Lets `cases` check and record the key of files before anything is written with it."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ from contextlib import suppress
 from typing import Final
 
 from chassis.crypto import key_ids
-from chassis.domain.responses.encryption_keys import FilesKeyClaim
 from chassis.util.poll_intervals import scaled
 from gateway.files.store import FileStore
 from gateway.rpc.calls import Calls, InternalError
@@ -26,7 +25,7 @@ class KeyClaim:
     def __init__(self, rpc: Calls, store: FileStore) -> None:
         self._rpc = rpc
         self._store = store
-        self.answer: FilesKeyClaim | None = None
+        self._is_claimed = False
 
     async def start(self) -> None:
         """End the process if it lacks a key. While `cases` is down it starts, and ends at the first answer instead."""
@@ -37,20 +36,20 @@ class KeyClaim:
 
     async def follow(self) -> None:
         while True:
-            await asyncio.sleep(scaled(key_ids.CLAIM_SECONDS) if self.answer else _RETRY_SECONDS)
+            await asyncio.sleep(scaled(key_ids.CLAIM_SECONDS) if self._is_claimed else _RETRY_SECONDS)
             await self.renew()
 
     async def renew(self) -> None:
-        is_starting = self.answer is None
+        is_starting = not self._is_claimed
         try:
-            answer = await self._rpc.by(SYSTEM).call(cases.claim_files_key, self._store.keys.ids, is_starting)
+            missing = await self._rpc.by(SYSTEM).call(cases.claim_files_key, self._store.keys.ids, is_starting)
         except (ServiceError, InternalError) as error:
             log.debug("the key of files is not claimed; trying again: %s", type(error).__name__)
             return
-        if answer["missing"]:
+        if missing:
             if is_starting:
-                key_ids.refuse_to_start("files", answer["missing"])
+                key_ids.refuse_to_start("files", missing)
             # one new replica with a new key must not end all that are serving people
-            log.error("%s", key_ids.describe_missing("files", answer["missing"]))
-        self.answer = answer
-        self._store.allow_writes(encrypts=answer["encrypts_files"])
+            log.error("%s", key_ids.describe_missing("files", missing))
+        self._is_claimed = True
+        self._store.allow_writes()

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from pydantic import Field, SecretStr, ValidationInfo, field_validator
+from pydantic import Field, SecretStr, field_validator
 
 from chassis.config.settings import EncryptionKey, ProcessSettings
 
@@ -32,12 +32,8 @@ class FileSettings(ProcessSettings):
             "Alibaba, Huawei and newer buckets of Tencent do. `endpoint_url` still names the server alone"
         ),
     )
-    files_key: EncryptionKey | None = Field(
-        default=None,
-        description=(
-            "32 bytes in base64url. This key [encrypts stored files](docs/operate/run/keys.md). Without it they stay "
-            "plain"
-        ),
+    files_key: EncryptionKey = Field(
+        description="32 bytes in base64url. This key [encrypts stored files](docs/operate/run/keys.md)"
     )
     other_files_key: EncryptionKey | None = Field(
         default=None,
@@ -67,9 +63,7 @@ class FileSettings(ProcessSettings):
 
     @field_validator("files_key", "other_files_key")
     @classmethod
-    def _require_usable(cls, value: SecretStr | None, info: ValidationInfo) -> SecretStr | None:
+    def _require_usable(cls, value: SecretStr | None) -> SecretStr | None:
         if value and value.get_secret_value().startswith("sm4:"):
             raise ValueError("files are encrypted with AES only: leave out `sm4:`")
-        if value and info.field_name == "other_files_key" and not info.data.get("files_key"):
-            raise ValueError("it needs ONEHALL_FILES_KEY")
         return value

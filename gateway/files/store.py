@@ -112,7 +112,7 @@ class FileStore:
     """Reads and writes the objects in the store. `url` is `file:///folder` or `s3://bucket/prefix`, and `options` are
     those of the file system in `fsspec`."""
 
-    def __init__(self, url: str, options: dict[str, Any] | None = None, keys: FileKeys | None = None) -> None:
+    def __init__(self, url: str, options: dict[str, Any] | None = None, *, keys: FileKeys) -> None:
         options = options or {}
         self._is_bucket = url.startswith("s3:")
         if self._is_bucket:
@@ -124,23 +124,20 @@ class FileStore:
             self._system, root = fsspec.core.url_to_fs(url, **options)
         self._root = root.rstrip("/")
         self._is_local = isinstance(self._system, LocalFileSystem)
-        self.keys = keys or FileKeys()
-        self._write_key: str | None = None
+        self.keys = keys
         self._may_write = threading.Event()
         self._may_write.set()
 
     @classmethod
     def of(cls, settings: FileSettings) -> Self:
         keys = (key.get_secret_value() for key in (settings.files_key, settings.other_files_key) if key)
-        return cls(settings.files_url, settings.files_options, FileKeys(*keys))
+        return cls(settings.files_url, settings.files_options, keys=FileKeys(*keys))
 
     def hold_writes(self) -> None:
-        """Write nothing until it is known whether to encrypt. A guess could leak a file, or break a rollback."""
-        if self.keys.ids:
-            self._may_write.clear()
+        """Write no private file until `cases` has checked and recorded the key."""
+        self._may_write.clear()
 
-    def allow_writes(self, *, encrypts: bool) -> None:
-        self._write_key = self.keys.ids[0] if encrypts else None
+    def allow_writes(self) -> None:
         self._may_write.set()
 
     def create(self, file_id: str, part: str, is_public: bool = False) -> ObjectWriter:
@@ -154,7 +151,7 @@ class FileStore:
     def _name_new(self, file_id: str, part: str, is_public: bool) -> StoredObject:
         if not is_public and not self._may_write.wait(_CLAIM_WAIT_SECONDS):
             raise ServiceUnavailable("cases")
-        return StoredObject(file_id, part, None if is_public else self._write_key)
+        return StoredObject(file_id, part, None if is_public else self.keys.ids[0])
 
     def _create(self, stored: StoredObject) -> ObjectWriter:
         return ObjectWriter(self._system, self._path(stored), self.keys.encryptor(stored))
@@ -174,9 +171,9 @@ class FileStore:
             return None
 
     def _under_any_name(self, use: Callable[[StoredObject], Result], file_id: str, part: str) -> Result:
-        key_ids = list(dict.fromkeys((self._write_key, *self.keys.ids, None)))
+        key_ids = [*self.keys.ids, None]
         # twice, because the object may just be moving to a name that was tried already
-        for key_id in key_ids * (2 if self.keys.ids else 1):
+        for key_id in key_ids * 2:
             try:
                 return use(StoredObject(file_id, part, key_id))
             except FileNotFoundError:

@@ -14,13 +14,12 @@ from chassis.domain.calendars import published
 from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
 from chassis.keys.service_key import ServiceKey
-from chassis.keys.settings import keys_in
 from chassis.messaging import successor_routing
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.successors import HandoverHistory
-from services.rating.encryption import WITHOUT_KEY, Ciphers, ciphers_of
+from services.rating.encryption import ciphers_in
 from services.rating.settings import RatingSettings
 from services.rating.transaction import Transaction
 
@@ -51,26 +50,12 @@ class RatingBase(RegionalService):
         return self._transaction(session, SYSTEM)
 
     def _transaction(self, session: Session, actor: Actor) -> Transaction:
+        KEY.require_checked()
         calendars = published(self.settings.calendar_file)
         successor_routing.route_to_successors(session, self.places.successors)
         handovers = COPY.handover_history or HandoverHistory()
-        return Transaction(
-            session,
-            actor,
-            clock.now(),
-            calendars,
-            self.settings,
-            self.places,
-            handovers,
-            ciphers=_ciphers_in(self.settings),
-            encrypts_texts=KEY.claim.encrypts_texts,
-        )
-
-
-@cache
-def _ciphers_in(settings: RatingSettings) -> Ciphers:
-    keys = keys_in(settings, "rating")
-    return ciphers_of(*keys) if keys else WITHOUT_KEY
+        ciphers = ciphers_in(self.settings)
+        return Transaction(session, actor, clock.now(), calendars, self.settings, ciphers, self.places, handovers)
 
 
 @cache

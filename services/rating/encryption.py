@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import secrets
 from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
 from chassis.crypto.encryption import DataCipher
+from services.rating.settings import RatingSettings
 
 TEXTS: Final = "onehall.rating.texts"
 
@@ -23,5 +23,6 @@ def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
     return Ciphers(texts=DataCipher(key, TEXTS, other_key))
 
 
-WITHOUT_KEY: Final = ciphers_of(secrets.token_urlsafe(32))
-"""The ciphers of a process that has no key. They decrypt nothing, and such a process never encrypts."""
+def ciphers_in(settings: RatingSettings) -> Ciphers:
+    other = settings.other_rating_key
+    return ciphers_of(settings.rating_key.get_secret_value(), other.get_secret_value() if other else None)

@@ -1,20 +1,14 @@
-"""The entrypoints with which `rating` claims its key, and encrypts what was stored in plaintext."""
+"""The entrypoints with which `rating` claims its key."""
 
 from __future__ import annotations
 
 from nameko.extensions import DependencyProvider
 
-from chassis.crypto.key_ids import CLAIM_SECONDS, key_id
-from chassis.db import feature_gates
-from chassis.db.database import Session
-from chassis.db.job_scheduler import Due
-from chassis.keys import conversions
-from chassis.keys.settings import keys_in
-from chassis.runtime.timer import on_due, timer
+from chassis.crypto.key_ids import CLAIM_SECONDS, ids_of
+from chassis.runtime.timer import timer
 from chassis.util.poll_intervals import scaled
 from services.rating.base import KEY, RatingBase
 from services.rating.settings import RatingSettings
-from services.rating.texts import conversion
 
 
 class KeyCheck(DependencyProvider):
@@ -22,8 +16,7 @@ class KeyCheck(DependencyProvider):
 
     def setup(self) -> None:
         settings: RatingSettings = self.container.config["settings"]
-        held = [key_id(key) for key in keys_in(settings, "rating") or () if key]
-        KEY.start(held, settings.lost_keys.split(","))
+        KEY.start(ids_of(settings.rating_key, settings.other_rating_key), settings.lost_keys.split(","))
 
 
 class KeyEntrypoints(RatingBase):
@@ -33,14 +26,3 @@ class KeyEntrypoints(RatingBase):
     def renew_key(self) -> None:
         with self.database.transaction() as session:
             KEY.renew(session)
-
-    @on_due(feature_gates.FINISHED)
-    def on_upgrade_finished(self, session: Session, _due: Due) -> None:
-        KEY.renew(session)
-
-    @timer(interval=scaled(conversions.INTERVAL_SECONDS))
-    def encrypt_plain_texts(self) -> bool:
-        def encrypt_batch(session: Session) -> int:
-            return conversion.encrypt_batch(session, self.within(session).ciphers)
-
-        return KEY.claim.encrypts_texts and conversions.run(self.database, conversion.TABLES, encrypt_batch)

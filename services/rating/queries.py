@@ -9,7 +9,6 @@ from sqlalchemy import Row
 from chassis.domain.case_trace import require_operator
 from chassis.domain.inbox_progress import load_progress
 from chassis.domain.responses.case_trace import InboxProgress
-from chassis.domain.responses.encryption_keys import RatingEncryption
 from onehall.contracts.authorization import Target
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.rating import access_log, domain, rated_parts, store
@@ -109,11 +108,6 @@ def _may_view(tx: Transaction, owner_id: str) -> bool:
         return False
     _log_access(tx, case)
     return True
-
-
-def get_encryption(tx: Transaction) -> RatingEncryption:
-    """Everybody may ask, since the privacy page shows the answer."""
-    return RatingEncryption(encrypts_texts=tx.encrypts_texts)
 
 
 def get_case_progress(tx: Transaction, number: str) -> InboxProgress:

@@ -58,7 +58,6 @@ class RatingService(
     get_rating = rpc_in_transaction(queries.get_rating)
     list_own_ratings = rpc_in_transaction(queries.list_own_ratings)
     get_picture = rpc_in_transaction(queries.get_picture)
-    get_encryption = rpc_in_transaction(queries.get_encryption)
     get_case_progress = rpc_in_transaction(queries.get_case_progress)
 
     @rpc

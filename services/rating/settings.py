@@ -32,12 +32,8 @@ DaysOfRegions = Annotated[str, AfterValidator(_require_days)]
 
 
 class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceSettings, LostKeySettings):
-    rating_key: EncryptionKey | None = Field(
-        default=None,
-        description=(
-            "32 bytes in base64url. This key encrypts the free text of ratings and messages. Without it, `rating` "
-            "[uses `ONEHALL_CASES_KEY`](docs/operate/run/keys.md#the-key-of-ratings-and-messages)"
-        ),
+    rating_key: EncryptionKey = Field(
+        description="32 bytes in base64url. This key encrypts the free text of ratings and messages"
     )
     other_rating_key: EncryptionKey | None = Field(
         default=None,
@@ -46,8 +42,6 @@ class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceS
             "only decrypts"
         ),
     )
-    cases_key: EncryptionKey | None = None
-    other_cases_key: EncryptionKey | None = None
     rating_reminder_days: int = Field(
         default=7,
         ge=1,

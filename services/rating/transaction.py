@@ -16,7 +16,7 @@ from chassis.domain.places import Places
 from chassis.domain.working_days import add_days, day_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.successors import HandoverHistory
-from services.rating.encryption import WITHOUT_KEY, Ciphers
+from services.rating.encryption import Ciphers
 from services.rating.settings import RatingSettings
 from services.rating.texts.codec import TextCodec
 
@@ -31,15 +31,13 @@ class Transaction:
     now: datetime
     calendars: Calendars
     settings: RatingSettings
+    ciphers: Ciphers
     places: Places = field(default_factory=Places)
     handovers: HandoverHistory = field(default_factory=HandoverHistory)
-    ciphers: Ciphers = WITHOUT_KEY
-    encrypts_texts: bool = False
-    """Whether this process has claimed its key (`chassis.keys`). Another replica may be some seconds ahead."""
 
     @property
     def texts(self) -> TextCodec:
-        return TextCodec(self.ciphers.texts, self.encrypts_texts)
+        return TextCodec(self.ciphers.texts)
 
     @property
     def today(self) -> date:

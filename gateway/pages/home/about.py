@@ -3,17 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import suppress
 from types import MappingProxyType
 from typing import Final
 
 from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc.calls import InternalError
-from gateway.rpc.methods import rating
 from gateway.web.page import Page, ThisPage
-from onehall.contracts.errors import ServiceError
 
 router = Router()
 
@@ -23,6 +19,7 @@ ACCESSIBILITY: Final = ("can", "checked", "cannot", "tell")
 """These three constants name the sections of the pages about help, privacy and accessibility, in order. Each section
 has a heading and a text in the catalogues."""
 
+ENCRYPTED: Final = ("forms", "files", "texts", "messages")
 PLAIN: Final = ("names", "cases", "documents", "messages", "ratings", "visits", "agents", "account", "searches")
 """What is never encrypted. SECURITY.md has the same list for operators."""
 
@@ -47,23 +44,7 @@ async def show_help(page: ThisPage) -> Response:
 
 @router.get("/privacy")
 async def show_privacy(page: ThisPage) -> Response:
-    encryption = await _find_encryption(page)
-    return page.render(
-        "home/about.html", name="privacy", sections=PRIVACY, links={}, encryption=encryption, plain=PLAIN
-    )
-
-
-async def _find_encryption(page: Page) -> dict[str, bool | None]:
-    """Return whether each kind of data is encrypted today, or None if its service has not answered."""
-    found: dict[str, bool | None] = dict.fromkeys(("forms", "files", "texts", "messages"))
-    if claim := page.state.key_claim.answer:
-        found["forms"] = claim["encrypts_forms"]
-        found["files"] = claim["encrypts_files"]
-        found["texts"] = claim["encrypts_texts"]
-    # `rating` may have no key although `cases` has one.
-    with suppress(ServiceError, InternalError):
-        found["messages"] = (await page.rpc.by(None).call(rating.get_encryption))["encrypts_texts"]
-    return found
+    return page.render("home/about.html", name="privacy", sections=PRIVACY, links={}, encrypted=ENCRYPTED, plain=PLAIN)
 
 
 @router.get("/accessibility")

@@ -113,6 +113,7 @@ class CasesBase(RegionalService):
         return self._transaction(session, SYSTEM, cache(lambda: self.catalogue))
 
     def _transaction(self, session: Session, actor: Actor, read_catalogue: Callable[[], Catalogue]) -> Transaction:
+        KEY.require_checked()
         city = CITY.within(session, self.settings)
         successor_routing.route_to_successors(session, city.places.successors)
         return Transaction(
@@ -126,8 +127,6 @@ class CasesBase(RegionalService):
             places=city.places,
             verified_identity=city.version.verified_identity,
             confirmation_assurance=self.settings.confirmation_assurance,
-            encrypts_forms=KEY.claim.encrypts,
-            encrypts_texts=KEY.claim.encrypts_texts,
             has_seals=bool(self.settings.seal_url),
             front_office=self.settings.message_department,
         )

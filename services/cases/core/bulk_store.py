@@ -39,11 +39,15 @@ _FORGET: Final = text(
 
 
 def add_cases(tx: Transaction, rows: Rows, history: Rows) -> None:
-    if tx.encrypts_forms:
-        forms = {row["number"]: form_store.Plain(json.dumps(row["form"], ensure_ascii=False)) for row in rows}
-        form_store.save(tx.session, tx.ciphers.forms, forms, is_new=True)
-        rows = [{**row, "form": None, "held_licence": form_store.find_licence(row["form"])} for row in rows]
-    tx.session.execute(insert(cases), rows)
+    forms = {}
+    stored = []
+    for row in rows:
+        columns = dict(row)
+        form = columns.pop("form")
+        forms[row["number"]] = form_store.Plain(json.dumps(form, ensure_ascii=False))
+        stored.append(columns | {"held_licence": form_store.find_licence(form)})
+    form_store.save(tx.session, tx.ciphers.forms, forms, is_new=True)
+    tx.session.execute(insert(cases), stored)
     tx.session.execute(insert(case_history), text_store.save_entry_texts(tx, history))
 
 
@@ -52,11 +56,9 @@ def add_notes(tx: Transaction, notes: Rows) -> None:
         return
     ids = tx.session.execute(_NOTE_IDS, {"count": len(notes)}).scalars()
     rows = [{**note, "id": note_id} for note, note_id in zip(notes, ids, strict=True)]
-    if tx.encrypts_texts:
-        texts = [text_store.Plain(text_loader.NOTE.key_of(row["id"]), row["number"], row["text"]) for row in rows]
-        text_store.save(tx.session, tx.ciphers.texts, texts)
-        rows = [row | {"text": text_loader.MARKER} for row in rows]
-    tx.session.execute(_ADD_NOTE, rows)
+    texts = [text_store.Plain(text_loader.NOTE.key_of(row["id"]), row["number"], row["text"]) for row in rows]
+    text_store.save(tx.session, tx.ciphers.texts, texts)
+    tx.session.execute(_ADD_NOTE, [row | {"text": text_loader.MARKER} for row in rows])
 
 
 def save_assignees(session: Session, assigned: Collection[Case]) -> None:

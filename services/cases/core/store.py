@@ -80,7 +80,6 @@ cases = Table(
     "cases",
     metadata,
     *(_column(name, annotation) for name, annotation in get_type_hints(Case).items()),
-    Column("form", JSONB(none_as_null=True)),  # see `forms/loader.py`
     Column("held_licence", Text),
     Column("form_revision", Integer, nullable=False, server_default="0"),
     Column("idempotency_key", Text),
@@ -111,8 +110,8 @@ _CASE = tuple(cases.c[name] for name in _FIELDS)
 _COLUMNS = tuple(
     column.name for column in cases.c if column.name not in ("origins", "begun_from", "for_whom", "form_revision")
 )
-_FILED_AS = {"number": "next_case_number(:day)", "form": "CAST(:form AS jsonb)"}
-"""Maps columns of a new case to the SQL expressions that compute or convert their values."""
+_FILED_AS = {"number": "next_case_number(:day)"}
+"""Maps columns of a new case to the SQL expressions that compute their values."""
 
 # One round trip locks the draft that is filed, if there is one, and saves the case, its form and its first entry.
 # If the applicant has used the idempotency key before, nothing is filed. If another transaction is just using the key,
@@ -137,7 +136,6 @@ _FILE = Prepared(
     ), encrypted AS (
         INSERT INTO case_forms (id, key, content, request)
         SELECT CAST(:form_id AS uuid), number, CAST(:content AS bytea), CAST(:request AS bytea) FROM filed
-        WHERE CAST(:form_id AS uuid) IS NOT NULL
     )
     SELECT number, (SELECT id FROM draft) AS draft FROM filed
     """,  # noqa: S608
@@ -275,11 +273,8 @@ _CHANGE = (
     .where(cases.c.number == bindparam("case_number"))
     .values({name: bindparam(f"new_{name}") for name in _MUTABLE})
 )
-_CORRECT = update(cases).where(cases.c.number == bindparam("case_number")).values(form=bindparam("new_form"))
 # the revision fires the triggers that mark the case's hashes and evidence as outdated
-_CORRECT_ENCRYPTED = text(
-    "UPDATE cases SET form = NULL, held_licence = :licence, form_revision = form_revision + 1 WHERE number = :number"
-)
+_CORRECT = text("UPDATE cases SET held_licence = :licence, form_revision = form_revision + 1 WHERE number = :number")
 _ADD_ENTRY = insert(case_history)
 _HAS_ENTRY = text("SELECT 1 FROM case_history WHERE number = :number AND event = :event LIMIT 1")
 _ENTRIES_SINCE = text(
@@ -429,12 +424,8 @@ def insert_case(tx: Transaction, filing: Filing, begun: Case, *, day: date, draf
 
 
 def _bind_form(tx: Transaction, filing: Filing) -> dict[str, object]:
-    if not tx.encrypts_forms:
-        unused = dict.fromkeys(("held_licence", "form_id", "content", "request"))
-        return {"form": filing.form, "request_digest": filing.request_digest, **unused}
     encrypted = form_store.encrypt(tx.ciphers.forms, form_store.Plain(filing.form, filing.request_digest))
     return {
-        "form": None,
         "request_digest": b"",
         "held_licence": form_store.find_licence(filing.answers),
         "form_id": encrypted.id,
@@ -704,11 +695,8 @@ def add_events(session: Session, change: Change) -> None:
 
 
 def save_form(tx: Transaction, number: str, form: dict[str, Any]) -> None:
-    if tx.encrypts_forms:
-        tx.session.execute(_CORRECT_ENCRYPTED, {"number": number, "licence": form_store.find_licence(form)})
-        form_store.save(tx.session, tx.ciphers.forms, {number: form_store.Plain(json.dumps(form, ensure_ascii=False))})
-    else:
-        tx.session.execute(_CORRECT, {"case_number": number, "new_form": form})
+    tx.session.execute(_CORRECT, {"number": number, "licence": form_store.find_licence(form)})
+    form_store.save(tx.session, tx.ciphers.forms, {number: form_store.Plain(json.dumps(form, ensure_ascii=False))})
 
 
 def list_cases(session: Session, filters: Mapping[str, str | None], *, before: str | None, limit: int) -> list[Case]:

@@ -50,9 +50,6 @@ class Transaction:
     calendars: Calendars = WEEKDAYS_EVERYWHERE
     rules: Rules = RULES
     places: Places = EVERYWHERE_ONE_REGION
-    encrypts_forms: bool = False
-    """Whether this process has claimed its key (`chassis.keys`). Another replica may be some seconds ahead."""
-    encrypts_texts: bool = False
     has_seals: bool = False
     front_office: str = ""
     verified_identity: Requirement | None = None

@@ -7,7 +7,6 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from chassis.domain.responses.encryption_keys import FilesKeyClaim
 from chassis.keys import store as keys
 from onehall.contracts.errors import NotPermitted
 from services.cases.core.transaction import Transaction
@@ -20,25 +19,25 @@ _FILES: Final = """
 _MAX_COUNTED: Final = 10_000
 
 
-def claim_files_key(tx: Transaction, held: list[str], is_starting: bool) -> FilesKeyClaim:
-    """`held` has the ids of the caller's keys, the current one first. A starting process that lacks a key claims
-    nothing, because its own may be a typing error."""
+def claim_files_key(tx: Transaction, held: list[str], is_starting: bool) -> list[str]:
+    """Return the ids of the keys that stored files need, and that the caller lacks.
+
+    `held` has the ids of the caller's keys, the current one first. A starting process that lacks a key claims nothing,
+    because its own may be a typing error.
+    """
     if tx.actor.role != "system":
         raise NotPermitted("claim_files_key")
     missing = keys.list_missing(tx.session, "files", held)
-    encrypts = bool(held) and not (missing and is_starting) and claim(tx.session, held[0])
-    return FilesKeyClaim(
-        missing=missing, encrypts_files=encrypts, encrypts_forms=tx.encrypts_forms, encrypts_texts=tx.encrypts_texts
-    )
+    if not (missing and is_starting):
+        claim(tx.session, held[0])
+    return missing
 
 
-def claim(session: Session, key_id: str) -> bool:
+def claim(session: Session, key_id: str) -> None:
     """Claim the key. At its first use, all files that exist are left for `onehall key reseal`."""
-    if not keys.claim(session, "files", key_id).encrypts:
-        return False
+    keys.claim(session, "files", key_id)
     if any(key.ref == ("files", key_id) and key.files_left is None for key in keys.list_keys(session)):
         keys.save_files_left(session, key_id, _estimate_files(session))
-    return True
 
 
 def _estimate_files(session: Session) -> int:

@@ -20,10 +20,7 @@ where it still has its case."""
 
 @dataclass(frozen=True, slots=True)
 class TextCodec:
-    """Reads both forms of a text. It writes the plain one until the platform `encrypts`."""
-
     cipher: DataCipher
-    encrypts: bool
 
     def encode(self, table: TextTable, values: Mapping[str, Any]) -> dict[str, Any]:
         """Return the parameters of a statement, with both forms of each text. `values` include the primary key."""
@@ -31,7 +28,7 @@ class TextCodec:
         encoded = dict(values)
         for column in table.columns:
             encoded[f"encrypted_{column}"] = None
-            if self.encrypts and values.get(column) is not None:
+            if values.get(column) is not None:
                 content = json.dumps(values[column], ensure_ascii=False).encode()
                 padding = b" " * (-len(content) % _PADDING_BYTES)
                 encoded[f"encrypted_{column}"] = self.cipher.encrypt(content + padding, table.bind_to(column, key))

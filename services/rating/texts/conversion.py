@@ -38,7 +38,7 @@ def count_plain(session: Session) -> int:
 def encrypt_batch(session: Session, ciphers: Ciphers) -> int:
     """Return how many rows were encrypted. If one does not read back the same, `ReadBackFailed` rolls all of them
     back. The caller has checked that the platform encrypts."""
-    codec = TextCodec(ciphers.texts, encrypts=True)
+    codec = TextCodec(ciphers.texts)
     for table in tables.ALL:
         if plain := _lock_plain(session, table):
             saved = _save(session, table, [codec.encode(table, row._asdict()) for row in plain])

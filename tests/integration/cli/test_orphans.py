@@ -16,6 +16,7 @@ import pytest
 from bench.support import seed_cases
 from cli.local.platform import Platform
 from onehall.contracts.topology import SERVICES
+from tests.support.factories.encryption_keys import FILES_KEY
 from tests.support.servers.command_line import call_command, run_command
 from tests.support.servers.old_schemas import empty_database, new_database
 from tests.support.servers.restorable import PART
@@ -37,6 +38,7 @@ class Site:
             "ONEHALL_ENVIRONMENT": "production",
             "ONEHALL_BASE_URL": "https://hall.example",
             "ONEHALL_FILES_URL": store.as_uri(),
+            "ONEHALL_FILES_KEY": FILES_KEY,
         }
         for service, url in urls.items():
             self.use_database(service, url)

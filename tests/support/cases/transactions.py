@@ -30,8 +30,6 @@ def transaction(
 ) -> Transaction:
     """Return the object with which commands and queries of `cases` are called. `more` are other fields of this object.
     Without them, every weekday is a working day, and there is a single region."""
-    more.setdefault("encrypts_forms", True)
-    more.setdefault("encrypts_texts", True)
     return Transaction(
         session, actor, now or datetime.now(UTC), ciphers, lambda: catalogue, id_number=id_number, **more
     )

@@ -43,7 +43,7 @@ def _read_cases(environment: Mapping[str, str]) -> Iterator[tuple[str, object]]:
 
 
 def _read_rating(environment: Mapping[str, str]) -> Iterator[tuple[str, object]]:
-    codec = TextCodec(rating_encryption.ciphers_of(*read_keys(environment, "rating")).texts, encrypts=False)
+    codec = TextCodec(rating_encryption.ciphers_of(*read_keys(environment, "rating")).texts)
     with open_session(environment, "rating") as session:
         for table in tables.ALL:
             for row in session.execute(text(f"SELECT * FROM {table.name}")):

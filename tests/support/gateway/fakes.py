@@ -31,6 +31,7 @@ from gateway.settings import GatewaySettings
 from gateway.web.state import GatewayState
 from onehall.contracts.actors import Actor
 from onehall.contracts.files import MAX_BYTES
+from tests.support.factories.encryption_keys import FILES_KEY
 
 BASE = "http://127.0.0.1:8000"
 KEY = ECKey.generate_key("P-256", {"kid": "one", "use": "sig", "alg": "ES256"})
@@ -346,7 +347,6 @@ DEFAULTS: dict[str, Any] = {
     "cases.get_own_offers": [],
     "cases.list_own_objections": [],
     "cases.list_own_proofs": None,
-    "rating.get_encryption": {"encrypts_texts": True},
     "cases.get_own_reminders": [],
     "cases.list_own_evidence": {"items": [], "next": None},
     "cases.list_certificates": {"items": [], "next": None},
@@ -378,6 +378,7 @@ def _read_settings(_: tuple[tuple[str, str], ...], **changes: Any) -> GatewaySet
         "rating_url": "http://127.0.0.1:14",
         "cookie_key": "A" * 43,
         "files_url": "memory://files",
+        "files_key": FILES_KEY,
         "clamd": "127.0.0.1:1",
         **changes,
     }

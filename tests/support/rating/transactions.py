@@ -31,12 +31,9 @@ def rating_transaction(
     calendars: Calendars = WEEKDAYS_EVERYWHERE,
     *,
     ciphers: Ciphers = CIPHERS,
-    encrypts_texts: bool = True,
     **settings: Any,
 ) -> Transaction:
     """Return the object with which commands and queries of `rating` are called. Without `calendars`, every weekday is a
     working day. `settings` are those that differ from the defaults."""
     chosen = RatingSettings.model_construct(**_REQUIRED | settings)
-    return Transaction(
-        session, actor, now or datetime.now(UTC), calendars, chosen, ciphers=ciphers, encrypts_texts=encrypts_texts
-    )
+    return Transaction(session, actor, now or datetime.now(UTC), calendars, chosen, ciphers)

@@ -132,7 +132,6 @@ class Restorable(ABC):
         """Add an encrypted document to the first case, and return its object."""
         file_id = str(uuid4())
         store = FileStore(self.state.files.as_uri(), keys=FileKeys(self.platform.secret["files-key"]))
-        store.allow_writes(encrypts=True)
         store.write(file_id, PART, os.urandom(150_000))
         self.query(_ATTACH, file_id)
         return next((self.state.files / file_id).iterdir())

@@ -87,7 +87,6 @@ def test_a_damaged_byte_costs_at_most_one_file(tmp_path: Path) -> None:
 def test_memory_does_not_grow_with_the_size_of_a_file(tmp_path: Path) -> None:
     key = "A" * 43
     store = FileStore((tmp_path / "store").as_uri(), keys=FileKeys(key))
-    store.allow_writes(encrypts=True)
     store.write(IDS[0], PART, os.urandom(20_000_000))
     facts = io.StringIO()
     tracemalloc.start()

@@ -77,9 +77,9 @@ def save_note(tx: Transaction, number: str, words: object, read: int | None = No
         "author": tx.actor.hand,
         "role": role,
         "department": tx.actor.department,
-        "text": text_loader.MARKER if tx.encrypts_texts else note_text,
+        "text": text_loader.MARKER,
         "most": MAX_NOTES,
-        **note_index.index_text(tx.ciphers, note_text, is_encrypted=tx.encrypts_texts),
+        **note_index.index_text(tx.ciphers, note_text),
     }
     note_id = tx.session.execute(_ADD, values).scalar_one_or_none()
     if note_id is None:

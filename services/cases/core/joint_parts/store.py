@@ -45,8 +45,7 @@ _INSERT = text(
     f"""
     INSERT INTO joint_cases ({_JOINT_COLUMNS}, idempotency_key, request_digest)
     VALUES (
-        next_case_number(:day), {", ".join(f":{name}" for name in _JOINT if name != "number")}, :idempotency_key,
-        :request_digest
+        next_case_number(:day), {", ".join(f":{name}" for name in _JOINT if name != "number")}, :idempotency_key, ''
     )
     ON CONFLICT (applicant, idempotency_key) DO NOTHING
     RETURNING number
@@ -54,8 +53,8 @@ _INSERT = text(
 )
 _INSERT_PARTS = text(
     """
-    INSERT INTO joint_parts (joint, position, item, item_version, needs, form, seen, documents)
-    VALUES (:joint, :position, :item, :item_version, :needs, CAST(:form AS jsonb), :seen, CAST(:documents AS jsonb))
+    INSERT INTO joint_parts (joint, position, item, item_version, needs, seen, documents)
+    VALUES (:joint, :position, :item, :item_version, :needs, :seen, CAST(:documents AS jsonb))
     """
 )
 _LOAD = text(f"SELECT {_JOINT_COLUMNS} FROM joint_cases WHERE number = :number")  # noqa: S608
@@ -123,9 +122,8 @@ _HELD = text(
     ORDER BY j.number DESC, p.position LIMIT :limit
     """  # noqa: S608
 )
-_BEGIN = text("UPDATE joint_parts SET number = :number, form = NULL WHERE joint = :joint AND item = :item")
-_WITHDRAW = text("UPDATE joint_parts SET withdrawn_at = :at, form = NULL WHERE joint = :joint AND item = :item")
-_CORRECT = text("UPDATE joint_parts SET form = CAST(:form AS jsonb) WHERE joint = :joint AND item = :item")
+_BEGIN = text("UPDATE joint_parts SET number = :number WHERE joint = :joint AND item = :item")
+_WITHDRAW = text("UPDATE joint_parts SET withdrawn_at = :at WHERE joint = :joint AND item = :item")
 _NAMES = text("SELECT number, item FROM joint_cases WHERE number = ANY(:numbers)")
 
 
@@ -133,23 +131,18 @@ def insert(
     tx: Transaction, joint: JointCase, parts: Sequence[PendingPart], *, key: str | None, digest: bytes, day: date
 ) -> str | None:
     """Insert the joint case. Return its number, or None if the applicant has used the idempotency key before."""
-    values = asdict(joint) | {
-        "idempotency_key": key,
-        "request_digest": "" if tx.encrypts_forms else digest.hex(),
-        "day": day,
-    }
+    values = asdict(joint) | {"idempotency_key": key, "day": day}
     number: str | None = tx.session.execute(_INSERT, values).scalar_one_or_none()
     if number is not None:
         rows = [
             part._asdict()
             | {"joint": number, "position": position, "needs": list(part.needs), "seen": list(part.seen)}
-            | {"documents": json.dumps(part.documents), "form": None if tx.encrypts_forms else part.form}
+            | {"documents": json.dumps(part.documents)}
             for position, part in enumerate(parts)
         ]
         tx.session.execute(_INSERT_PARTS, rows)
-        if tx.encrypts_forms:
-            forms = {part_key(number, part.item): Plain(part.form) for part in parts}
-            form_store.save(tx.session, tx.ciphers.forms, {number: Plain(None, digest), **forms}, is_new=True)
+        forms = {part_key(number, part.item): Plain(part.form) for part in parts}
+        form_store.save(tx.session, tx.ciphers.forms, {number: Plain(None, digest), **forms}, is_new=True)
     return number
 
 
@@ -286,9 +279,7 @@ def withdraw(session: Session, joint: str, item: str, at: datetime) -> None:
 
 def save_form(tx: Transaction, joint: str, item: str, form: dict[str, Any]) -> None:
     plain = json.dumps(form, ensure_ascii=False)
-    tx.session.execute(_CORRECT, {"joint": joint, "item": item, "form": None if tx.encrypts_forms else plain})
-    if tx.encrypts_forms:
-        form_store.save(tx.session, tx.ciphers.forms, {part_key(joint, item): Plain(plain)})
+    form_store.save(tx.session, tx.ciphers.forms, {part_key(joint, item): Plain(plain)})
 
 
 def items_of(session: Session, numbers: Sequence[str]) -> dict[str, str]:

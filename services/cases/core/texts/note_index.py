@@ -1,5 +1,5 @@
-"""The search index of internal notes. `case_notes.words` has the words of a plain note, and keyed hashes of the words
-of an encrypted one (a blind index). `hashed_with` is the id of their key.
+"""The search index of internal notes. `case_notes.words` has keyed hashes of a note's words (a blind index).
+`hashed_with` is the id of their key.
 
 The cost: a database dump shows which notes share a word, and how frequent each word is. An officer who also has a dump
 can test a guessed word by writing it into a note. Numbers of seven or more digits are never indexed, so that a search
@@ -51,13 +51,11 @@ _SAVE: Final = text("""
 
 class Indexed(TypedDict):
     words: list[str]
-    hashed_with: str | None
+    hashed_with: str
 
 
-def index_text(ciphers: Ciphers, note: str, *, is_encrypted: bool) -> Indexed:
+def index_text(ciphers: Ciphers, note: str) -> Indexed:
     words = tokenize(note)
-    if not is_encrypted:
-        return Indexed(words=words, hashed_with=None)
     # sorted, because the order of overlapping pairs of characters would help to guess the sentence
     return Indexed(words=sorted(map(ciphers.words.hash, words)), hashed_with=ciphers.words.id)
 
@@ -117,4 +115,4 @@ def _index_stored(ciphers: Ciphers, note: Row[Any]) -> Indexed:
     if content in (ERASED, UNREADABLE):
         # no key has this id, so the next `rehash` tries again, in case a lost key is found
         return Indexed(words=[], hashed_with="")
-    return index_text(ciphers, content, is_encrypted=not isinstance(note.stored, str))
+    return index_text(ciphers, content)

@@ -46,17 +46,15 @@ def save(session: Session, cipher: DataCipher, texts: Sequence[Plain]) -> None:
 
 
 def save_text(tx: Transaction, key: str, number: str, typed: str | None) -> str | None:
-    """Encrypt a text if the platform does so already. Return the value for its plain column."""
-    if not (tx.encrypts_texts and typed):
+    """Encrypt a text. Return the value for its plain column."""
+    if not typed:
         return typed
     save(tx.session, tx.ciphers.texts, [Plain(key, number, typed)])
     return MARKER
 
 
 def save_entry_texts(tx: Transaction, rows: Sequence[Mapping[str, Any]]) -> Sequence[Mapping[str, Any]]:
-    """Encrypt the texts of new entries if the platform does so already. Return the rows for `case_history`."""
-    if not tx.encrypts_texts:
-        return rows
+    """Encrypt the texts of new entries. Return the rows for `case_history`."""
     save(tx.session, tx.ciphers.texts, collect_entry_texts(rows))
     return [{**row, **entries.mask(row["note"], row["details"])._asdict()} for row in rows]
 

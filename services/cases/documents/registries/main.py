@@ -11,7 +11,6 @@ from chassis.db import deadlines, startup_log
 from chassis.db.database import Database, Session
 from chassis.db.pg_listener import Listener
 from chassis.keys import service_key
-from chassis.keys import store as keys
 from chassis.observability import dependency_health, logs, tracing
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM
@@ -35,9 +34,8 @@ async def run(database: Database, configuration: RegistrySettings) -> None:
     catalogue = LiveCatalogue()
 
     def hand_on(session: Session, claimed: ClaimedQuestion, answer: Answer) -> bool:
-        encrypts_texts = any(key.encrypts_texts for key in keys.list_keys(session))
         read_catalogue = partial(catalogue.current, database)
-        tx = Transaction(session, SYSTEM, clock.now(), ciphers, read_catalogue, encrypts_texts=encrypts_texts)
+        tx = Transaction(session, SYSTEM, clock.now(), ciphers, read_catalogue)
         return deliver(tx, claimed, answer)
 
     dependency_health.expect(*map(dependency_health.register, configuration.secret_of))

@@ -40,6 +40,7 @@ from tests.support.cases.step_rules import item_with
 from tests.support.cases.workflow import Work
 from tests.support.checks.case_packages import open_batch, open_package
 from tests.support.checks.sql_counter import counting
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.factories.sample_files import PDF
 
 pytestmark = pytest.mark.slow
@@ -91,7 +92,7 @@ def scan(office, tmp_path):
     office.work()
     office.act("withdraw", office.citizen)
     (((part, _),),) = office.sql("SELECT parts FROM attachments WHERE number = :number")
-    office.files.store = FileStore(tmp_path.as_uri())
+    office.files.store = FileStore(tmp_path.as_uri(), keys=FILE_KEYS)
     office.files.store.write(file["id"], part, PDF)
     return tmp_path / file["id"] / part
 

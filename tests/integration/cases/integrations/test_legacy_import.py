@@ -35,7 +35,7 @@ from tests.support.cases.erasures import erase, find_key
 from tests.support.cases.places import read_places
 from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import SHIPPED, opened
-from tests.support.factories.encryption_keys import CIPHERS, KEY
+from tests.support.factories.encryption_keys import CIPHERS, FILE_KEYS, FILES_KEY, KEY
 from tests.support.factories.legacy_exports import TABLES, LegacySystem, as_csv, when
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
 from tests.support.servers.command_line import call_command
@@ -68,6 +68,7 @@ def run(seeded, cases_database, tmp_path):
         "ONEHALL_COOKIE_KEY": COOKIE_KEY,
         "ONEHALL_CASES_KEY": KEY,
         "ONEHALL_FILES_URL": (tmp_path / "store").as_uri(),
+        "ONEHALL_FILES_KEY": FILES_KEY,
     }
 
     def run(system, *options):
@@ -426,7 +427,7 @@ def test_files_come_with_their_cases_once_and_wait_for_the_check(run, system, nu
         first, second = attachments.take_unchecked(tx)
         attachments.save_checked(tx, second["id"], {"fault": "virus"})
     assert (first["document"], first["status"], first["is_printed"]) == ("photo", "received", True)
-    stored = b"".join(FileStore((tmp_path / "store").as_uri()).chunks(first["id"], first["parts"]))
+    stored = b"".join(FileStore((tmp_path / "store").as_uri(), keys=FILE_KEYS).chunks(first["id"], first["parts"]))
     assert stored == (folder / first["name"]).read_bytes()
     assert "has refused the file (virus)" in run(system, "--files", str(folder))[2]
 

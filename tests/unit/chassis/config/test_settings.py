@@ -32,6 +32,7 @@ NOTIFY = OF_ALL | {
 GATEWAY = OF_ALL | {
     "ONEHALL_COOKIE_KEY": KEY,
     "ONEHALL_FILES_URL": "memory://",
+    "ONEHALL_FILES_KEY": "F" * 43,
     **{f"ONEHALL_{name}_URL": f"http://{name.lower()}:8001" for name in ("IDENTITY", "CASES", "NOTIFY", "RATING")},
 }
 

@@ -34,6 +34,7 @@ from services.identity.authentication.upstreams.http_client import open_client
 from services.notify.bounces import mailbox
 from services.notify.channels.mail import Mail, MailSettings
 from services.notify.channels.smpp import Smpp, SmppSettings
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.repository import ROOT
 from tests.support.servers.debian_servers import require_command
 from tests.support.servers.processes import SLOW
@@ -110,7 +111,7 @@ def webhook(port: int) -> None:
 def bucket(port: int) -> None:
     once = {"retries": {"total_max_attempts": 1}}
     options = {"key": "k", "secret": "s", "endpoint_url": f"https://{HOST}:{port}", "config_kwargs": once}
-    FileStore("s3://files", options).check_health()
+    FileStore("s3://files", options, keys=FILE_KEYS).check_health()
 
 
 def trace_collector(port: int) -> None:

@@ -12,6 +12,7 @@ import pytest
 
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_name
+from tests.support.factories.encryption_keys import FILE_KEYS
 
 ID, PART = str(uuid4()), part_name(0)
 
@@ -23,7 +24,7 @@ def test_content_is_synced_before_the_rename_and_the_folder_after_it(
     file = root / ID / PART
     synced = []
     monkeypatch.setattr(os, "fsync", lambda descriptor: synced.append((os.fstat(descriptor).st_ino, file.exists())))
-    FileStore(root.as_uri()).write(ID, PART, b"%PDF")
+    FileStore(root.as_uri(), keys=FILE_KEYS).write(ID, PART, b"%PDF")
     expected = [(tmp_path, False), (root, False), (file, False), (file.parent, True)]
     assert synced == [(path.stat().st_ino, is_renamed) for path, is_renamed in expected]
 
@@ -34,7 +35,7 @@ def test_a_failed_sync_fails_the_write(tmp_path: Path, monkeypatch: pytest.Monke
             raise OSError(errno.EIO, "the disk fails")
 
     monkeypatch.setattr(os, "fsync", fail_for_files)
-    store = FileStore(tmp_path.as_uri())
+    store = FileStore(tmp_path.as_uri(), keys=FILE_KEYS)
     with pytest.raises(OSError, match="the disk fails"):
         store.write(ID, PART, b"%PDF")
     assert not store.has_file(ID)
@@ -46,6 +47,6 @@ def test_a_file_system_that_cannot_sync_folders_works(tmp_path: Path, monkeypatc
             raise OSError(errno.EINVAL, "not supported")
 
     monkeypatch.setattr(os, "fsync", refuse_folders)
-    store = FileStore(tmp_path.as_uri())
+    store = FileStore(tmp_path.as_uri(), keys=FILE_KEYS)
     store.write(ID, PART, b"%PDF")
     assert store.read(ID, PART) == b"%PDF"

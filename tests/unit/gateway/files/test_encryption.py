@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import os
-import re
 import tracemalloc
 from pathlib import Path
 from unittest.mock import Mock
@@ -30,9 +29,12 @@ PARTS = [(PART, len(CONTENT))]
 
 
 def store_in(folder: Path, *keys: str) -> FileStore:
-    store = FileStore(folder.as_uri(), keys=FileKeys(*keys))
-    store.allow_writes(encrypts=bool(keys))
-    return store
+    return FileStore(folder.as_uri(), keys=FileKeys(*keys))
+
+
+def write_under(folder: Path, keys: tuple[str, ...], part: str = PART) -> None:
+    """Without a key, the object is plain, like one from before files were encrypted."""
+    store_in(folder, *keys).write(ID, part, CONTENT, is_public=not keys)
 
 
 def convert(store: FileStore) -> None:
@@ -50,7 +52,7 @@ def test_only_public_files_are_readable_on_the_disk(tmp_path):
 def test_an_upload_that_was_resumed_under_other_keys_is_one_file(tmp_path):
     parts, whole = [(part_name(index), len(CONTENT)) for index in range(3)], CONTENT * 3
     for (part, _), keys in zip(parts, ((), (OLD,), (NEW,)), strict=True):
-        store_in(tmp_path, *keys).write(ID, part, CONTENT)
+        write_under(tmp_path, keys, part)
     store = store_in(tmp_path, NEW, OLD)
     with store.open(ID, parts) as reader:
         for start, stop in ((len(whole) - 1, len(whole)), (900_000, 1_100_000), (5, 600_000), (0, len(whole))):
@@ -114,7 +116,7 @@ def test_the_memory_of_a_download_does_not_grow_with_its_file(tmp_path, megabyte
 @pytest.mark.parametrize("before", [(), (OLD,)])
 @pytest.mark.parametrize("step", ["write_object", "make_durable", "size_of", "remove_object"])
 def test_conversion_resumes_after_any_step(tmp_path, monkeypatch, before, step):
-    store_in(tmp_path, *before).write(ID, PART, CONTENT)
+    write_under(tmp_path, before)
     store = store_in(tmp_path, NEW, OLD)
     monkeypatch.setattr(store, step, Mock(side_effect=SystemExit))
     with pytest.raises(SystemExit):
@@ -127,7 +129,7 @@ def test_conversion_resumes_after_any_step(tmp_path, monkeypatch, before, step):
 
 
 def test_the_original_stays_if_its_copy_does_not_read_back(tmp_path, monkeypatch):
-    store_in(tmp_path).write(ID, PART, CONTENT)
+    write_under(tmp_path, ())
     store = store_in(tmp_path, NEW)
     monkeypatch.setattr(store, "make_durable", lambda copy: os.truncate(tmp_path / copy.name, 1000))
     with pytest.raises(ObjectDamaged):
@@ -136,7 +138,7 @@ def test_the_original_stays_if_its_copy_does_not_read_back(tmp_path, monkeypatch
 
 
 def test_conversion_does_not_bring_back_a_deleted_file(tmp_path, monkeypatch):
-    store_in(tmp_path).write(ID, PART, CONTENT)
+    write_under(tmp_path, ())
     store = store_in(tmp_path, NEW)
     write = store.write_object
     monkeypatch.setattr(store, "write_object", lambda *copy: (store.remove(ID), write(*copy)))
@@ -154,29 +156,21 @@ def test_conversion_leaves_an_upload_in_progress_alone(tmp_path):
     assert store.read(ID, PART) == CONTENT
 
 
-def answer(*missing: str, files: bool = True, forms: bool = True) -> dict[str, object]:
-    return {
-        "cases.claim_files_key": {
-            "missing": list(missing),
-            "encrypts_files": files,
-            "encrypts_forms": forms,
-            "encrypts_texts": forms,
-        }
-    }
+def answer(*missing: str) -> dict[str, object]:
+    return {"cases.claim_files_key": list(missing)}
 
 
-@pytest.mark.parametrize("encrypts", [False, True])
-def test_a_process_starts_while_cases_is_down_and_writes_once_it_knows_how(tmp_path, monkeypatch, encrypts):
+def test_a_process_starts_while_cases_is_down_and_writes_once_its_key_is_checked(tmp_path, monkeypatch):
     monkeypatch.setattr("gateway.files.store._CLAIM_WAIT_SECONDS", 0)
     rpc, store = FakeRpc({"cases.claim_files_key": ServiceUnavailable("cases")}), store_in(tmp_path, NEW)
     claim = KeyClaim(rpc, store)
     asyncio.run(claim.start())
     with pytest.raises(ServiceUnavailable):
         store.write(ID, PART, CONTENT)
-    rpc.answers |= answer(files=encrypts)
+    rpc.answers |= answer()
     asyncio.run(claim.renew())
     store.write(ID, PART, CONTENT)
-    assert (tmp_path / ID / PART).exists() != encrypts
+    assert [stored.key_id for stored in store.list_objects()] == [key_ids.key_id(NEW)]
 
 
 def test_a_missing_key_ends_only_a_starting_process(tmp_path, monkeypatch, capsys):
@@ -187,29 +181,13 @@ def test_a_missing_key_ends_only_a_starting_process(tmp_path, monkeypatch, capsy
     rpc.answers |= answer("0123456789ab")
     asyncio.run(running.renew())
     with pytest.raises(SystemExit):
-        asyncio.run(KeyClaim(rpc, store_in(tmp_path)).start())
+        asyncio.run(KeyClaim(rpc, store_in(tmp_path, OLD)).start())
     assert "settings: ONEHALL_FILES_KEY: stored data needs the key 0123456789ab" in capsys.readouterr().err
 
 
-def read_privacy_page(client):
-    """Return for forms, files, texts of cases and messages whether the page calls them encrypted."""
-    page = client.get("/privacy", headers={"Accept-Language": "en"}).raise_for_status().text
-    assert "That you sent a message, complaint or report" in page
-    states = {"Encrypted": True, "Not yet encrypted": False, "Cannot be checked now": None}
-    return [states[label] for label in re.findall(f">({'|'.join(states)})<", page)]
-
-
-@pytest.mark.parametrize("encrypted_kinds", range(5))
-def test_the_privacy_page_promises_only_what_this_platform_does(encrypted_kinds):
-    forms, files, texts, messages = (index < encrypted_kinds for index in range(4))
-    rpc = FakeRpc(answer(files=files, forms=forms) | {"rating.get_encryption": {"encrypts_texts": messages}})
-    rpc.answers["cases.claim_files_key"]["encrypts_texts"] = texts
-    client = make_gateway_client(rpc)
-    client.state.files.store.keys = FileKeys(NEW)
-    asyncio.run(client.state.key_claim.renew())
-    assert read_privacy_page(client) == [forms, files, texts, messages]
-
-
-def test_the_privacy_page_promises_nothing_for_a_service_that_is_down():
-    client = make_gateway_client(FakeRpc({"rating.get_encryption": ServiceUnavailable("rating")}))
-    assert read_privacy_page(client) == [None] * 4
+def test_the_privacy_page_lists_what_is_encrypted_and_what_is_not():
+    page = make_gateway_client(FakeRpc({})).get("/privacy", headers={"Accept-Language": "en"}).raise_for_status().text
+    encrypted, _, plain = page.partition("What is not encrypted")
+    assert "Forms that you submit" in encrypted
+    assert "Files that you upload" in encrypted
+    assert "That you sent a message, complaint or report" in plain

@@ -28,6 +28,7 @@ from gateway.files.upload_streaming import part_name
 from gateway.files.virus_scanner import Clamd, ScannerUnavailable
 from gateway.printing.certificates import download as certificates
 from onehall.contracts.errors import ServiceUnavailable
+from tests.support.factories.encryption_keys import FILE_KEYS
 
 UNDATED = "ClamAV 1.4.3"
 SCAN_ERROR = "stream: Can't create temporary file ERROR"
@@ -154,7 +155,7 @@ def count_lost() -> float:
 def test_a_lost_file_is_reported_for_two_hours(
     loss: str, error: type[Exception], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    store, file_id, part = FileStore(f"file://{tmp_path}"), str(uuid4()), part_name(0)
+    store, file_id, part = FileStore(f"file://{tmp_path}", keys=FILE_KEYS), str(uuid4()), part_name(0)
     if loss != "all":
         store.write(file_id if loss == "its end" else str(uuid4()), part, b"abc")
     before = count_lost()
@@ -170,7 +171,7 @@ def test_a_lost_file_is_reported_for_two_hours(
 
 def test_an_unchecked_upload_counts_as_lost_at_its_second_check(tmp_path: Path) -> None:
     """During the first one, its owner may have removed it."""
-    store, part = FileStore(f"file://{tmp_path}"), part_name(0)
+    store, part = FileStore(f"file://{tmp_path}", keys=FILE_KEYS), part_name(0)
     store.write(str(uuid4()), part, b"abc")
     checker = Checker(Mock(), store, AsyncMock())
     file = {"id": str(uuid4()), "parts": [(part, 600)], "extension": "pdf", "types": ["pdf"]}

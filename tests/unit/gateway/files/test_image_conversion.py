@@ -21,6 +21,7 @@ from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name
 from onehall.contracts.files import DEFAULT_TYPES, MAX_BYTES, PICTURES
 from tests.support.factories import sample_files
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.factories.heic_samples import HEIC
 from tests.support.gateway.fakes import FakeRpc
 from tests.support.gateway.pictures import ID, NullScanner
@@ -63,7 +64,7 @@ def check(
 ) -> tuple[Any, bytes]:
     """Save a file in a store, and check it as the gateway does. Return the result of the check, and the content that
     the store has after it."""
-    store, part = FileStore(tmp_path.as_uri()), part_name(0)
+    store, part = FileStore(tmp_path.as_uri(), keys=FILE_KEYS), part_name(0)
     store.write(ID, part, content)
     file = {
         "id": ID,

@@ -18,6 +18,7 @@ from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name
 from gateway.files.virus_scanner import NoScanner
 from tests.support.factories import sample_files
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.gateway.fakes import FakeRpc
 from tests.support.gateway.pdf_samples import ID
 
@@ -48,7 +49,7 @@ def test_the_check_of_an_upload_does_not_block_the_event_loop(monkeypatch: pytes
         raise FileRefused("encrypted")
 
     monkeypatch.setattr(sandbox_runner, "call_blocking", call_blocking)
-    store, part = FileStore(tmp_path.as_uri()), part_name(0)
+    store, part = FileStore(tmp_path.as_uri(), keys=FILE_KEYS), part_name(0)
     store.write(ID, part, OWNER_ONLY)
     file = {"id": ID, "parts": [[part, len(OWNER_ONLY)]], "extension": "pdf", "types": ["pdf"]}
     assert asyncio.run(Checker(FakeRpc(), store, NoScanner()).check(file)) == {"fault": "encrypted"}

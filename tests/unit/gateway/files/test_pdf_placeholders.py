@@ -13,6 +13,7 @@ from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name
 from gateway.i18n import CATALOGUES
 from onehall.contracts.files import DEFAULT_TYPES, FAULTS
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.factories.sample_files import packed_pdf, stream, written_pdf
 from tests.support.gateway.fakes import FakeRpc
 from tests.support.gateway.pictures import ID, NullScanner
@@ -45,7 +46,7 @@ TILES, HIDDEN = b"/Collection<</Type/Collection/View/T>>", b"/Collection<</Type/
 @pytest.fixture
 def check(tmp_path: Path) -> Callable[[bytes], str | None]:
     """Return a function that checks an uploaded PDF, and returns why it is refused."""
-    store = FileStore(tmp_path.as_uri())
+    store = FileStore(tmp_path.as_uri(), keys=FILE_KEYS)
 
     def rejection_reason(content: bytes) -> str | None:
         part = part_name(0)

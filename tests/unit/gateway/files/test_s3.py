@@ -37,6 +37,7 @@ from gateway.files.upload_streaming import part_name, receive
 from gateway.settings import GatewaySettings
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.files import MAX_BYTES
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.factories.sample_files import MEGABYTE, PDF
 from tests.support.fakes.strict_s3 import FOR_BUCKETS
 from tests.support.servers import seaweedfs
@@ -115,7 +116,7 @@ def create_bucket(address: str) -> str:
 
 @pytest.fixture
 def store(address: str) -> FileStore:
-    return FileStore(f"s3://{BUCKET}/attachments", options(address))
+    return FileStore(f"s3://{BUCKET}/attachments", options(address), keys=FILE_KEYS)
 
 
 async def pieces(content: bytes) -> AsyncIterator[bytes]:
@@ -129,7 +130,7 @@ def put(store: FileStore, file_id: str, content: bytes, offset: int = 0) -> tupl
 
 
 def test_files_are_listed_by_the_beginning_of_their_ids_with_their_last_write(address: str) -> None:
-    store = FileStore(f"s3://{create_bucket(address)}/attachments", options(address))
+    store = FileStore(f"s3://{create_bucket(address)}/attachments", options(address), keys=FILE_KEYS)
     first, second = (digit + str(uuid.uuid4())[1:] for digit in "ab")
     for file in (first, first, second):
         store.write(file, part_name(0), PDF)
@@ -152,14 +153,13 @@ def test_parts_of_several_requests_are_read_as_one_file(store: FileStore) -> Non
 
 def test_a_download_goes_on_while_its_file_is_encrypted_and_gets_another_key(address: str) -> None:
     url, file, keys = f"s3://{BUCKET}/encrypted", str(uuid.uuid4()), ["A" * 43, "E" * 43]
-    gateway = FileStore(url, options(address), FileKeys(*keys))
+    gateway = FileStore(url, options(address), keys=FileKeys(*keys))
     parts = [put(gateway, file, LARGE[:-100])]
-    gateway.allow_writes(encrypts=True)
     parts.append(put(gateway, file, LARGE[-100:], len(LARGE) - 100))
     for order in (keys, keys[::-1]):
         download = gateway.chunks(file, parts)
         first = next(download)
-        operator = FileStore(url, options(address) | {"skip_instance_cache": True}, FileKeys(*order))
+        operator = FileStore(url, options(address) | {"skip_instance_cache": True}, keys=FileKeys(*order))
         for stored in operator.list_objects():
             assert stored.key_id == operator.keys.ids[0] or reencrypt(operator, stored, lambda: None)
         assert [stored.key_id for stored in operator.list_objects()] == operator.keys.ids[:1] * 2
@@ -264,7 +264,9 @@ def test_unresponsive_server_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     """An upload first waits for `100 Continue`, for which its client has no timeout."""
     monkeypatch.setattr(s3, "REQUEST_TIMEOUT_SECONDS", 1.0)
     server = FailingServer(is_silent=True)
-    store = FileStore(f"s3://{BUCKET}/x", options(server.endpoint_url) | {"config_kwargs": {"read_timeout": 0.2}})
+    store = FileStore(
+        f"s3://{BUCKET}/x", options(server.endpoint_url) | {"config_kwargs": {"read_timeout": 0.2}}, keys=FILE_KEYS
+    )
     try:
         with pytest.raises(ServiceUnavailable):
             put(store, str(uuid.uuid4()), PDF)
@@ -279,7 +281,7 @@ def test_unresponsive_server_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_truncated_object_raises_service_unavailable() -> None:
     server = FailingServer(is_silent=False)
-    store = FileStore(f"s3://{BUCKET}/x", options(server.endpoint_url))
+    store = FileStore(f"s3://{BUCKET}/x", options(server.endpoint_url), keys=FILE_KEYS)
     try:
         with pytest.raises(ServiceUnavailable), translate_store_errors():
             b"".join(store.chunks(str(uuid.uuid4()), [(part_name(0), 8)]))
@@ -291,7 +293,7 @@ def test_truncated_object_raises_service_unavailable() -> None:
 def test_missing_bucket_or_unreachable_server_raises_service_unavailable(address: str) -> None:
     no_retries = {"config_kwargs": {"retries": {"max_attempts": 0}, "connect_timeout": 1}}
     for url, endpoint in (("s3://nowhere/x", address), (f"s3://{BUCKET}/x", "http://127.0.0.1:9")):
-        broken = FileStore(url, options(endpoint) | no_retries)
+        broken = FileStore(url, options(endpoint) | no_retries, keys=FILE_KEYS)
         with pytest.raises(ServiceUnavailable), translate_store_errors():
             asyncio.run(receive(pieces(PDF), broken, str(uuid.uuid4()), part_name(0), MAX_BYTES))
 
@@ -301,7 +303,7 @@ def test_proxy_is_bypassed_for_a_store_in_the_same_network(address: str, monkeyp
         port = nobody.getsockname()[1]
     for name in ("http_proxy", "https_proxy"):
         monkeypatch.setenv(name, f"http://127.0.0.1:{port}")
-    store = FileStore(f"s3://{BUCKET}/proxied", options(address))
+    store = FileStore(f"s3://{BUCKET}/proxied", options(address), keys=FILE_KEYS)
     file = str(uuid.uuid4())
     assert b"".join(store.chunks(file, [put(store, file, PDF)])) == PDF
 
@@ -324,7 +326,9 @@ def test_virtual_hosted_style_addressing_is_supported(server_of_buckets: str) ->
     def store_with(**settings: bool) -> FileStore:
         secret = SecretStr(json.dumps(options(server_of_buckets)))
         return FileStore(
-            f"s3://{BUCKET}/x", GatewaySettings.model_construct(files_secret=secret, **settings).files_options
+            f"s3://{BUCKET}/x",
+            GatewaySettings.model_construct(files_secret=secret, **settings).files_options,
+            keys=FILE_KEYS,
         )
 
     with pytest.raises(ServiceUnavailable), translate_store_errors():
@@ -342,13 +346,13 @@ def test_missing_object_is_distinguished_from_a_missing_bucket(store: FileStore,
     with pytest.raises(FileMissing), translate_store_errors():
         b"".join(store.chunks(lost, parts))
     with pytest.raises(ServiceUnavailable), translate_store_errors():
-        b"".join(FileStore("s3://no-such-bucket/x", options(address)).chunks(lost, parts))
+        b"".join(FileStore("s3://no-such-bucket/x", options(address), keys=FILE_KEYS).chunks(lost, parts))
 
 
 @pytest.mark.parametrize("prefix", ["", "/attachments"])
 def test_an_emptied_bucket_is_an_outage_and_not_a_lost_file(address: str, prefix: str) -> None:
     bucket, file = create_bucket(address), str(uuid.uuid4())
-    store = FileStore(f"s3://{bucket}{prefix}", options(address))
+    store = FileStore(f"s3://{bucket}{prefix}", options(address), keys=FILE_KEYS)
     parts = [put(store, file, PDF)]
     client(address).pipe_file(f"{bucket}{prefix}/health/of-another-replica", b"ok")
     with pytest.raises(FileMissing), translate_store_errors():
@@ -360,9 +364,9 @@ def test_an_emptied_bucket_is_an_outage_and_not_a_lost_file(address: str, prefix
 
 def test_the_health_check_notices_a_mistyped_bucket_and_leaves_no_object(address: str) -> None:
     bucket = create_bucket(address)
-    FileStore(f"s3://{bucket}", options(address)).check_health()
+    FileStore(f"s3://{bucket}", options(address), keys=FILE_KEYS).check_health()
     assert client(address).find(bucket) == []
     with pytest.raises(STORE_ERRORS):
-        FileStore(f"s3://{bucket}x", options(address)).check_health()
+        FileStore(f"s3://{bucket}x", options(address), keys=FILE_KEYS).check_health()
     with pytest.raises(STORE_ERRORS):
-        FileStore(f"s3://{bucket}x", options(address) | {"key": seaweedfs.ADMIN_KEY}).check_health()
+        FileStore(f"s3://{bucket}x", options(address) | {"key": seaweedfs.ADMIN_KEY}, keys=FILE_KEYS).check_health()

@@ -35,6 +35,7 @@ from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 from onehall.contracts.files import DEFAULT_TYPES, LEGACY_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE
 from services.cases.documents.attachments.domain import Document
 from tests.support.factories import sample_files, videos
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.factories.sample_files import MEGABYTE, PDF
 from tests.support.gateway.fakes import FakeRpc
 
@@ -48,7 +49,7 @@ ID = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 
 @pytest.fixture
 def store(tmp_path: Path) -> FileStore:
-    return FileStore(tmp_path.as_uri())
+    return FileStore(tmp_path.as_uri(), keys=FILE_KEYS)
 
 
 async def pieces(*given: bytes) -> AsyncIterator[bytes]:

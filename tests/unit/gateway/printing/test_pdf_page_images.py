@@ -18,6 +18,7 @@ from gateway.files.upload_streaming import part_name
 from gateway.printing.pdf_page_images import MAX_WIDTH, page_image, page_numbers
 from onehall.contracts.errors import NotFound
 from tests.support.factories import sample_files
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.factories.sample_files import stream, written_pdf
 from tests.support.gateway.pdf_samples import BLUE, GREEN, ID, RED, pdf
 
@@ -26,7 +27,7 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture
 def store(tmp_path: Path) -> FileStore:
-    return FileStore(tmp_path.as_uri())
+    return FileStore(tmp_path.as_uri(), keys=FILE_KEYS)
 
 
 def put(store: FileStore, content: bytes) -> dict[str, Any]:

@@ -46,6 +46,7 @@ from tests.support.cases.results import KEYS, ResultDriver
 from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import transaction
 from tests.support.checks.pdf_signatures import checked
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.factories.sample_files import picture
 from tests.support.gateway.city import make_city, named
 from tests.support.servers.processes import SLOW
@@ -96,7 +97,7 @@ class SealDriver(ResultDriver):
     def __init__(self, database, service, folder):
         super().__init__(database)
         self.service = service
-        self.store = FileStore(folder.as_uri())
+        self.store = FileStore(folder.as_uri(), keys=FILE_KEYS)
         self.later = timedelta()
         self.unreachable = ()
 
