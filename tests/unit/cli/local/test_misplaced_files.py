@@ -22,7 +22,7 @@ FILE, PART = str(uuid4()), f"{0:012}-{0:016x}"
 @pytest.mark.parametrize("name", ["state", "政务 大厅"])
 def test_uploads_are_in_the_state_folder(tmp_path: Path, name: str) -> None:
     platform = Platform(tmp_path / name, PORT, settings={})
-    FileStore(platform.environment["ONEHALL_FILES_URL"], keys=FILE_KEYS).write(FILE, PART, b"a paper")
+    FileStore(platform.environment["ONEHALL_FILES_URL"], keys=FILE_KEYS).write(FILE, PART, b"a paper", is_public=True)
     assert (platform.state.files / FILE / PART).read_bytes() == b"a paper"
 
 
@@ -31,7 +31,7 @@ def test_both_releases_find_the_uploads_of_the_older_one(tmp_path: Path, name: s
     state = State(tmp_path / name)
     state.create()
     older = FileStore(state.files.as_uri(), keys=FILE_KEYS)
-    older.write(FILE, PART, b"a paper")
+    older.write(FILE, PART, b"a paper", is_public=True)
     for _ in range(2):
         misplaced_files.move_home(state)
         assert (state.files / FILE / PART).read_bytes() == older.read(FILE, PART) == b"a paper"

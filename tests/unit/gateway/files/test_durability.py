@@ -21,7 +21,7 @@ def test_content_is_synced_before_the_rename_and_the_folder_after_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     root = tmp_path / "files"
-    file = root / ID / PART
+    file = root / ID / f"{PART}.{FILE_KEYS.ids[0]}"
     synced = []
     monkeypatch.setattr(os, "fsync", lambda descriptor: synced.append((os.fstat(descriptor).st_ino, file.exists())))
     FileStore(root.as_uri(), keys=FILE_KEYS).write(ID, PART, b"%PDF")

@@ -147,7 +147,7 @@ def test_conversion_does_not_bring_back_a_deleted_file(tmp_path, monkeypatch):
 
 
 def test_conversion_leaves_an_upload_in_progress_alone(tmp_path):
-    upload, store = store_in(tmp_path).create(ID, PART), store_in(tmp_path, NEW)
+    upload, store = store_in(tmp_path, OLD).create(ID, PART), store_in(tmp_path, NEW, OLD)
     upload.write(CONTENT[:100_000])
     store.remove_abandoned()
     convert(store)
