@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+from bench.released.versions import RELEASED
 from cli.local.state import ROOT
-from tests.chaos.support.rolling_upgrade import find_previous_commit
 from tests.conftest import STATE
 from tests.kubernetes.cluster import binaries, cluster
 
@@ -58,7 +58,7 @@ def kubernetes(tmp_path_factory):
 
 @pytest.mark.parametrize("options", [[], ["--stop"]], ids=["rolling", "stopped"])
 def test_the_previous_release_is_upgraded_by_one_command_and_can_be_rolled_back(options, kubernetes, tmp_path):
-    commit = find_previous_commit()
+    commit = RELEASED[-1]
 
     def run(*command: str | Path) -> str:
         done = subprocess.run(

@@ -13,18 +13,17 @@ Address = tuple[str, int]
 
 
 class Balancer(ThreadingTCPServer):
-    """The backends may change while it runs, and established connections are left alone. They are used round-robin, or
-    the first that accepts gets all."""
+    """The backends may change while it runs, and established connections are left alone. The first that accepts gets
+    all."""
 
     allow_reuse_address = True
     daemon_threads = True
     block_on_close = False
     request_queue_size = 128
 
-    def __init__(self, backends: list[Address], port: int, *, round_robin: bool) -> None:
-        super().__init__(("127.0.0.1", port), _Relayed)
+    def __init__(self, backends: list[Address]) -> None:
+        super().__init__(("127.0.0.1", 0), _Relayed)
         self.port = self.server_address[1]
-        self._round_robin = round_robin
         self._backends = tuple(backends)
         self._lock = threading.Lock()
 
@@ -37,11 +36,7 @@ class Balancer(ThreadingTCPServer):
             self._backends = tuple(each for each in self._backends if each != address)
 
     def connect_to_backend(self) -> socket.socket:
-        with self._lock:
-            now = self._backends
-            if self._round_robin:
-                self._backends = now[1:] + now[:1]
-        for address in now:
+        for address in self._backends:
             with suppress(OSError):
                 return socket.create_connection(address, timeout=1)
         raise ConnectionRefusedError("nobody takes connections")
@@ -70,8 +65,8 @@ def _copy(source: socket.socket, target: socket.socket) -> None:
 
 
 @contextmanager
-def balanced(backends: list[Address], port: int = 0, *, round_robin: bool = False) -> Iterator[Balancer]:
-    with Balancer(backends, port, round_robin=round_robin) as balancer:
+def balanced(backends: list[Address]) -> Iterator[Balancer]:
+    with Balancer(backends) as balancer:
         threading.Thread(target=balancer.serve_forever, daemon=True).start()
         try:
             yield balancer

@@ -44,10 +44,9 @@ def all_listening(platform: Platform, webhook_ca: trustme.CA, folder: Path) -> I
 
 @contextmanager
 def listening(
-    platform: Platform, department: str, folder: Path, subscription: str = "cases", checkout: Path | None = None
+    platform: Platform, department: str, folder: Path, subscription: str = "cases"
 ) -> Iterator[ReceivedEvents]:
-    """The department's own client, signed in with the platform's tokens, reads a subscription. `checkout` is that of
-    the release for which it was written.
+    """The department's own client, signed in with the platform's tokens, reads a subscription.
 
     It prints each event once, across restarts: a second one would be a duplicate.
     """
@@ -58,7 +57,7 @@ def listening(
     command += ["--amqp-uri", f"amqp://{broker}"]
     command += ["--issuer", platform.environment["ONEHALL_BASE_URL"], "--client-id", f"dept-{department}"]
     command += ["--dedupe", f"{output}.sqlite"]
-    with output.open("ab") as lines, running(command, {"ONEHALL_CLIENT_SECRET": SECRET}, lines, checkout=checkout):
+    with output.open("ab") as lines, running(command, {"ONEHALL_CLIENT_SECRET": SECRET}, lines):
         wait_until(f"a program reads {queue}", lambda: consumer_count(platform, queue) == 1)
         yield lambda: _printed(output)
 

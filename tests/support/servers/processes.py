@@ -25,16 +25,11 @@ def running(
     environment: Mapping[str, str],
     output: IO[bytes] | None = None,
     log: IO[bytes] | None = None,
-    checkout: Path | None = None,
     **more: str,
 ) -> Iterator[subprocess.Popen[bytes]]:
-    """Run `python -m <arguments>` with the settings of the platform. The process is killed when the block ends.
-
-    `checkout` is the folder of another release whose module is run.
-    """
-    python = checkout / ".venv" / "bin" / "python" if checkout else sys.executable
-    command = [str(python), "-m", *arguments]
-    process = subprocess.Popen(command, cwd=checkout, env=os.environ | environment | more, stdout=output, stderr=log)
+    """Run `python -m <arguments>` with the settings of the platform. The process is killed when the block ends."""
+    command = [sys.executable, "-m", *arguments]
+    process = subprocess.Popen(command, env=os.environ | environment | more, stdout=output, stderr=log)
     try:
         yield process
     finally:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import shutil
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -38,38 +37,21 @@ class Prometheus:
         return {series["metric"]["alertname"] for series in found}
 
 
-class OwnPrometheus(Prometheus):
-    """A Prometheus whose targets come and go, as pods do on Kubernetes."""
-
-    def __init__(self, port: int, targets_file: Path) -> None:
-        super().__init__(port)
-        self._targets_file = targets_file
-
-    def scrape(self, targets: Targets) -> None:
-        """Scrape these replicas from now on, and no others."""
-        (job,) = monitoring.configuration(targets, 0)["scrape_configs"]
-        new = self._targets_file.with_suffix(".new")
-        new.write_text(json.dumps(job["static_configs"]))
-        new.replace(self._targets_file)
-
-
 @contextmanager
 def running_prometheus(
     targets: Targets,
     rules: Path = monitoring.RULES / "alerts.yml",
     intervals: Mapping[str, str] | None = None,
     alertmanager_port: int | None = None,
-) -> Iterator[OwnPrometheus]:
+) -> Iterator[Prometheus]:
     """Run Prometheus until the block ends. `intervals` replace the section `global` of the shipped configuration."""
     program = require_command("prometheus", "prometheus")
     with TemporaryDirectory(prefix="onehall-prometheus-") as name:
         folder = Path(name)
-        prometheus = OwnPrometheus(free_port(), folder / "targets.json")
-        prometheus.scrape(targets)
-        content = monitoring.configuration([], alertmanager_port or 0)
+        prometheus = Prometheus(free_port())
+        content = monitoring.configuration(targets, alertmanager_port or 0)
         # Prometheus does not run as root, and may not be able to read a checkout that belongs to root
         content["rule_files"] = [str(shutil.copy(rules, folder))]
-        content["scrape_configs"][0]["file_sd_configs"] = [{"files": ["targets.json"]}]
         if intervals:
             content["global"] = dict(intervals)
         if alertmanager_port is None:

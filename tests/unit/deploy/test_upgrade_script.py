@@ -9,8 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from onehall.contracts import topology
-from tests.chaos.support import upgrade_order
 from tests.support.repository import ROOT
 
 SCRIPT = ROOT / "deploy" / "k8s" / "upgrade.sh"
@@ -59,11 +57,6 @@ def test_migration_runs_first_and_consumers_are_upgraded_before_relays(asked: Pa
     ]
     offsets = [re.search(step, steps, re.MULTILINE).start() for step in order]
     assert offsets == sorted(offsets)
-
-
-def test_upgrade_order_has_every_process_once() -> None:
-    changed = [name for step in upgrade_order.steps() for name in step]
-    assert sorted(changed) == sorted([upgrade_order.MIGRATION, *(process.name for process in topology.processes())])
 
 
 def test_it_stops_where_something_does_not_roll_out(asked: Path, monkeypatch: pytest.MonkeyPatch) -> None:
