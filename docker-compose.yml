@@ -14,6 +14,7 @@ x-required-settings: |
   ONEHALL_CASES_DATABASE_PASSWORD=${ONEHALL_CASES_DATABASE_PASSWORD:?set it in .env}
   ONEHALL_NOTIFY_DATABASE_PASSWORD=${ONEHALL_NOTIFY_DATABASE_PASSWORD:?set it in .env}
   ONEHALL_RATING_DATABASE_PASSWORD=${ONEHALL_RATING_DATABASE_PASSWORD:?set it in .env}
+  ONEHALL_RABBITMQ_IMAGE=${ONEHALL_RABBITMQ_IMAGE:?set it in .env, as docs/operate/install/upgrade.md#rabbitmq says}
   RABBITMQ_PASSWORD=${RABBITMQ_PASSWORD:?set it in .env}
   ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD=${ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD:?set it in .env}
   ONEHALL_RELAY_CASES_BROKER_PASSWORD=${ONEHALL_RELAY_CASES_BROKER_PASSWORD:?set it in .env}
@@ -28,6 +29,8 @@ x-required-settings: |
   ONEHALL_RPC_SECRET=${ONEHALL_RPC_SECRET:?set it in .env}
   ONEHALL_COOKIE_KEY=${ONEHALL_COOKIE_KEY:?set it in .env}
   ONEHALL_CASES_KEY=${ONEHALL_CASES_KEY:?set it in .env}
+  ONEHALL_FILES_KEY=${ONEHALL_FILES_KEY:?set it in .env. docs/operate/run/keys.md says how to generate a key}
+  ONEHALL_RATING_KEY=${ONEHALL_RATING_KEY:?set it in .env. docs/operate/run/keys.md says how to generate a key}
   ONEHALL_WEBHOOK_KEY=${ONEHALL_WEBHOOK_KEY:?set it in .env}
   ONEHALL_WEB_CLIENT_SECRET=${ONEHALL_WEB_CLIENT_SECRET:?set it in .env}
   ONEHALL_NOTIFY_CLIENT_SECRET=${ONEHALL_NOTIFY_CLIENT_SECRET:?set it in .env}
@@ -166,8 +169,8 @@ x-relay: &relay
 
 services:
   rabbitmq:
-    # .env.example names the current series. A .env without it is of release 0.4 or older, whose volume only 4.1 and 4.2 open
-    image: ${ONEHALL_RABBITMQ_IMAGE:-rabbitmq:4.1-management}
+    # a setting, because a volume must pass through every series, and none can be undone
+    image: ${ONEHALL_RABBITMQ_IMAGE:-}
     entrypoint: [sh, /onehall/rabbitmq.sh, docker-entrypoint.sh]
     command: [rabbitmq-server]
     # the node's name, and with it its data, follows the host name
@@ -523,7 +526,7 @@ services:
     <<: *backend
     command: [services.rating]
     environment:
-      <<: [*environment, *rpc, *rating-keys, *cases-keys, *rating-database]
+      <<: [*environment, *rpc, *rating-keys, *rating-database]
       ONEHALL_LOST_KEYS: ${ONEHALL_LOST_KEYS:-}
       AMQP_URI: amqp://rating:${ONEHALL_RATING_BROKER_PASSWORD:-}@rabbitmq:5672/
       ONEHALL_PLACES_FILE: ${ONEHALL_PLACES_FILE:-}
@@ -654,6 +657,8 @@ services:
       ONEHALL_APP_PAGES_CLIENT_SECRET: ${ONEHALL_APP_PAGES_CLIENT_SECRET:-}
       ONEHALL_EVIDENCE_SECRETS: ${ONEHALL_EVIDENCE_SECRETS:-}
       ONEHALL_SEAL_URL: ${ONEHALL_SEAL_URL:-}
+      # `upgrade` does without these keys
+      ONEHALL_LOST_KEYS: ${ONEHALL_LOST_KEYS:-}
       # `doctor` says whether alerts reach somebody
       ONEHALL_ALERTS_TO: ${ONEHALL_ALERTS_TO:-}
       ONEHALL_ALERTS_URL: ${ONEHALL_ALERTS_URL:-}

@@ -18,8 +18,7 @@ from pathlib import Path
 FILES = ("docker-compose.yml", "Dockerfile", "deploy/demo/Dockerfile")
 
 _IMAGE = re.compile(
-    r"^(?P<before> +image: (?:\$\{\w+:-)?|ARG BASE=)(?P<tag>(?!onehall:)[\w./-]+:[\w.-]+)"
-    r"(?P<digest>@sha256:[0-9a-f]{64})?(?=\}?$)",
+    r"^(?P<before> +image: |ARG BASE=)(?P<tag>(?!onehall:)[\w./-]+:[\w.-]+)(?P<digest>@sha256:[0-9a-f]{64})?$",
     re.MULTILINE,
 )
 _DIGEST = re.compile(r"sha256:[0-9a-f]{64}")

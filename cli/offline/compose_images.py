@@ -25,10 +25,10 @@ FILES = (
 OURS = "onehall:local"
 SCANNER = "clamav/clamav-debian"
 
-BROKERS = ("rabbitmq:4.2-management", "rabbitmq:4.3-management")
-"""What `ONEHALL_RABBITMQ_IMAGE` may name besides its default: the step for existing data, and the newest series."""
+BROKERS = ("rabbitmq:4.1-management", "rabbitmq:4.2-management", "rabbitmq:4.3-management")
+"""What `ONEHALL_RABBITMQ_IMAGE` may name: each series through which existing data must pass, and the newest."""
 
-_IMAGE = re.compile(r"^( +image: (?:\$\{\w+:-)?)([\w./-]+:[\w.-]+)(@sha256:[0-9a-f]{64})?(?=\}?$)", re.MULTILINE)
+_IMAGE = re.compile(r"^( +image: )([\w./-]+:[\w.-]+)(@sha256:[0-9a-f]{64})?$", re.MULTILINE)
 
 
 def fetch(bundle: Bundle) -> str:

@@ -3,8 +3,8 @@
 # Without the option, it prints the settings.
 set -eu
 cd "$(dirname "$0")/../.."
-# the names without which Compose refuses to start, and the keys that are optional only for older installations
-needed=$(sed -n 's/.*\${\([A-Z_]*\):?.*/\1/p' docker-compose.yml && echo ONEHALL_FILES_KEY && echo ONEHALL_RATING_KEY)
+# the names without which Compose refuses to start
+needed=$(sed -n 's/.*\${\([A-Z_]*\):?.*/\1/p' docker-compose.yml)
 
 fail() {
 	echo "error: $1" >&2

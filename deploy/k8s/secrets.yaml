@@ -52,12 +52,12 @@ onehall-files: # with a bucket of Alibaba, Huawei or Tencent set ONEHALL_FILES_B
   url: where files that people hand in are kept, s3://bucket/prefix
   options: 'options of that file system as JSON, for S3 {"key": ..., "secret": ..., "endpoint_url": ...}; {} for a role of the pod'
   clamd: the virus scanner, host:3310
-  key: 32 random bytes in base64url, encrypts stored files; without it they stay plain
+  key: 32 random bytes in base64url, encrypts stored files
   other: only while `key` changes, the other one of the two (docs/operate/run/keys.md)
 onehall-cases:
   key: 32 random bytes in base64url, encrypts forms, drafts, the free text of cases and the names of files
   other: only while `key` changes, the other one of the two (docs/operate/run/keys.md)
-onehall-rating: # without it, `rating` uses the key of onehall-cases
+onehall-rating:
   key: 32 random bytes in base64url, encrypts ratings and messages
   other: only while `key` changes, the other one of the two (docs/operate/run/keys.md)
 onehall-webhook:

@@ -86,7 +86,6 @@ spec:
                     secretKeyRef:
                       name: onehall-rating
                       key: key
-                      optional: true
                 - name: ONEHALL_OTHER_RATING_KEY
                   valueFrom:
                     secretKeyRef:
@@ -121,7 +120,6 @@ spec:
                     secretKeyRef:
                       name: onehall-files
                       key: key
-                      optional: true
                 - name: ONEHALL_OTHER_FILES_KEY
                   valueFrom:
                     secretKeyRef:

@@ -42,23 +42,10 @@ spec:
                 secretKeyRef:
                   name: onehall-rating
                   key: key
-                  optional: true
             - name: ONEHALL_OTHER_RATING_KEY
               valueFrom:
                 secretKeyRef:
                   name: onehall-rating
-                  key: other
-                  optional: true
-            # used only without the Secret onehall-rating
-            - name: ONEHALL_CASES_KEY
-              valueFrom:
-                secretKeyRef:
-                  name: onehall-cases
-                  key: key
-            - name: ONEHALL_OTHER_CASES_KEY
-              valueFrom:
-                secretKeyRef:
-                  name: onehall-cases
                   key: other
                   optional: true
 ---

@@ -43,7 +43,6 @@ spec:
                 secretKeyRef:
                   name: onehall-files
                   key: key
-                  optional: true
             - name: ONEHALL_OTHER_FILES_KEY
               valueFrom:
                 secretKeyRef:

@@ -39,9 +39,9 @@ def test_every_third_party_image_is_pinned_and_keeps_its_tag(checkout: Path, mon
     assert "postgres:17-bookworm" in pinned
     after = _services(checkout)
     for name, service in after.items():
-        is_ours = service["image"].startswith("onehall:")
+        is_a_setting = "${" in service["image"]
         tag = before[name]["image"].partition("@")[0]
-        assert service["image"] == (before[name]["image"] if is_ours else f"{tag}@{DIGEST}")
+        assert service["image"] == (before[name]["image"] if is_a_setting else f"{tag}@{DIGEST}")
     for name in ("Dockerfile", "deploy/demo/Dockerfile"):
         assert re.search(rf"^ARG BASE=python:\S+@{DIGEST}$", (checkout / name).read_text(), re.MULTILINE)
     assert pin_images.pin(checkout) == {}, "the second time, nothing is new"
@@ -55,7 +55,7 @@ def test_every_third_party_image_is_pinned_and_keeps_its_tag(checkout: Path, mon
         ("echo '{}'", "without a digest"),
         ("""echo '{"digest": "latest"}'""", "is no digest"),
         # one image is known, and the next is not
-        (f"""case "$*" in *rabbitmq*) echo '{{"digest": "{DIGEST}"}}' ;; *) exit 1 ;; esac""", "postgres"),
+        (f"""case "$*" in *postgres*) echo '{{"digest": "{DIGEST}"}}' ;; *) exit 1 ;; esac""", "clamav"),
     ],
 )
 def test_nothing_is_changed_if_a_digest_lookup_fails(
@@ -69,11 +69,7 @@ def test_nothing_is_changed_if_a_digest_lookup_fails(
 
 
 def _services(checkout: Path) -> dict[str, Any]:
-    """Return the services, with the default in place of an image that a setting may replace."""
-    text = re.sub(
-        r"image: \$\{\w+:-(.+)\}$", r"image: \1", (checkout / "docker-compose.yml").read_text(), flags=re.MULTILINE
-    )
-    return dict(yaml.safe_load(text)["services"])
+    return dict(yaml.safe_load((checkout / "docker-compose.yml").read_text())["services"])
 
 
 def _variables() -> dict[str, str]:

@@ -80,7 +80,7 @@ def test_the_volume_stops_an_older_image_also_without_the_script(tmp_path: Path,
 
 
 @pytest.mark.slow
-def test_only_a_new_installation_gets_the_new_series(tmp_path: Path) -> None:
+def test_a_new_installation_gets_the_new_series_and_an_older_one_must_choose(tmp_path: Path) -> None:
     with (tmp_path / ".env").open("w") as file:
         subprocess.run(["sh", str(ROOT / "deploy/compose/settings.sh")], stdout=file, check=True)
     variables = project.read_variables(tmp_path / ".env")
@@ -88,4 +88,5 @@ def test_only_a_new_installation_gets_the_new_series(tmp_path: Path) -> None:
     assert new.image == BROKERS[-1] == "rabbitmq:4.3-management"
     assert "/onehall/rabbitmq.sh" in new.described["entrypoint"]
     del variables["ONEHALL_RABBITMQ_IMAGE"]
-    assert project.read(ROOT, variables)["rabbitmq"].image.startswith("rabbitmq:4.1-management")
+    with pytest.raises(project.ProjectBroken, match=r"ONEHALL_RABBITMQ_IMAGE: .*upgrade\.md#rabbitmq"):
+        project.read(ROOT, variables)
