@@ -25,7 +25,6 @@ from cli.common.tables import (
     Record,
     print_list,
     time_column,
-    to_tab_separated,
     with_json_lines,
 )
 from onehall.contracts import topology, typed
@@ -95,10 +94,10 @@ def filter_options(command: Callable[..., None]) -> Callable[..., None]:
 def list_dead(subscriber: str | None, filters: Filter, as_json: bool) -> None:
     """List dead letters: events that could not be handled.
 
-    A pipe gets lines with tabs: queue, time, type, subject, sequence, id.
+    A pipe gets JSON lines.
     """
     letters = (_to_record(letter) for letter, _ in _take_matching(subscriber, filters))
-    print_list(letters, _DEAD_COLUMNS, as_json=as_json, empty="No dead letters were found.", piped=_line)
+    print_list(letters, _DEAD_COLUMNS, as_json=as_json, empty="No dead letters were found.")
 
 
 @events.command()
@@ -147,10 +146,10 @@ events.add_command(sequence_conflicts.clear_conflicts)
 def list_parked(as_json: bool) -> None:
     """List events that wait for an earlier event of their case.
 
-    A pipe gets lines with tabs: subscriber, source, subject, sequence, waiting since.
+    A pipe gets JSON lines.
     """
     empty = "No event waits for an earlier one."
-    print_list(_list_parked(), _PARKED_COLUMNS, as_json=as_json, empty=empty, piped=to_tab_separated)
+    print_list(_list_parked(), _PARKED_COLUMNS, as_json=as_json, empty=empty)
 
 
 def _list_parked() -> Iterator[Record]:
@@ -236,13 +235,6 @@ def _to_record(letter: DeadLetter) -> Record:
         "id": envelope.id,
         "error": letter.error,
     }
-
-
-def _line(letter: Record) -> str:
-    if letter["type"] is None:
-        return f"{letter['queue']}\tunreadable\t{letter['bytes']} bytes"
-    # released scripts read the id as the last field
-    return to_tab_separated({key: value for key, value in letter.items() if key != "error"})
 
 
 def _utc(time: datetime | None) -> datetime | None:

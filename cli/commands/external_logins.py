@@ -234,22 +234,16 @@ def remove(name: str, yes: bool, keep_roles: bool) -> None:
 @upstream.command()
 @with_json_lines
 def kinds(as_json: bool) -> None:
-    """List the kinds of upstreams with their settings."""
+    """List the kinds of upstreams with their settings. A pipe gets JSON lines."""
     columns = (Column("SETTING", "setting"), Column("MEANING", _describe, wraps=True))
     for kind in KINDS.values():
         if wants_table(as_json):
             click.echo(f"--kind {kind.name}")
-        elif not as_json:
-            click.echo(kind.name)
-        print_list(_list_settings(kind), columns, as_json=as_json, empty="It has no settings.", piped=_to_line)
+        print_list(_list_settings(kind), columns, as_json=as_json, empty="It has no settings.")
         if wants_table(as_json):
             click.echo()
-    if not as_json:
+    if wants_table(as_json):
         click.echo(f"Each needs a --label for {', '.join(LOCALES)}.")
-
-
-def _to_line(setting: Record) -> str:
-    return f"  {setting['setting']}: {_describe(setting)}"
 
 
 def _describe(setting: Record) -> str:

@@ -19,7 +19,6 @@ from cli.common.tables import (
     Record,
     print_list,
     time_column,
-    to_tab_separated,
     with_json_lines,
 )
 from onehall.contracts import access, typed
@@ -56,7 +55,7 @@ def delivery() -> None:
 def list_(number: str | None, account: str | None, failed: bool, as_json: bool) -> None:
     """List messages, newest first. With --account, the person sees in their access log that you viewed them.
 
-    A pipe gets lines with tabs: id, time, channel, event, case, status, attempts, reason.
+    A pipe gets JSON lines.
 
     `sent` means that a provider has accepted the message, `delivered` that the provider has reported its arrival. At
     most 500 messages are listed.
@@ -70,7 +69,7 @@ def list_(number: str | None, account: str | None, failed: bool, as_json: bool) 
         _require_known(filters, account)
     if filters.recipient:
         _log_access(filters.recipient)
-    print_list(map(_to_record, rows), _COLUMNS, as_json=as_json, empty="No message matches.", piped=to_tab_separated)
+    print_list(map(_to_record, rows), _COLUMNS, as_json=as_json, empty="No message matches.")
 
 
 def _to_record(row: Any) -> Record:

@@ -18,7 +18,6 @@ from cli.common.tables import (
     Record,
     print_list,
     time_column,
-    to_tab_separated,
     with_json_lines,
 )
 from onehall.contracts import topology
@@ -75,7 +74,7 @@ def replay(subscriber: str, first: int | datetime, last: int | datetime | None, 
     inbox.
     """
     requested = _request_replays(subscriber, first, last)
-    print_list(requested, _REQUESTED_COLUMNS, as_json=as_json, empty="", piped=to_tab_separated)
+    print_list(requested, _REQUESTED_COLUMNS, as_json=as_json, empty="")
 
 
 def unknown_subscriber(subscriber: str, queues: Iterable[topology.Queue]) -> click.BadParameter:
@@ -112,10 +111,10 @@ def list_replays(as_json: bool) -> None:
     """List replays that are not finished.
 
     The kind `live` sends past events, and then the queue gets all new ones. The kind `again` sends a range of events
-    that somebody asked for. A pipe gets lines with tabs: source, queue, kind, position, end, time, reason, id.
+    that somebody asked for. A pipe gets JSON lines.
     """
     empty = "No replay is running."
-    print_list(_list_running(), _RUNNING_COLUMNS, as_json=as_json, empty=empty, piped=to_tab_separated)
+    print_list(_list_running(), _RUNNING_COLUMNS, as_json=as_json, empty=empty)
 
 
 def _list_running() -> Iterator[Record]:

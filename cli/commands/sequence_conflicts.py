@@ -11,7 +11,7 @@ from sqlalchemy import text
 from chassis.db import change_log
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import database_of
-from cli.common.tables import Column, Record, print_list, time_column, to_tab_separated, with_json_lines
+from cli.common.tables import Column, Record, print_list, time_column, with_json_lines
 from onehall.contracts import topology
 
 _COLUMNS: Final = (
@@ -32,9 +32,9 @@ _CLEAR: Final = text("DELETE FROM inbox_conflicts")
 def list_conflicts(as_json: bool) -> None:
     """List events that show that a database has lost commits.
 
-    A pipe gets lines with tabs: subscriber, source, subject, sequence, time.
+    A pipe gets JSON lines.
     """
-    print_list(_list(), _COLUMNS, as_json=as_json, empty="No conflict was noticed.", piped=to_tab_separated)
+    print_list(_list(), _COLUMNS, as_json=as_json, empty="No conflict was noticed.")
 
 
 @click.command("clear-conflicts")

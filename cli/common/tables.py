@@ -1,4 +1,4 @@
-"""Prints lists: as a table for people at a terminal, and as lines for scripts."""
+"""Prints lists: as a table for people at a terminal, and as JSON lines for scripts."""
 
 from __future__ import annotations
 
@@ -60,29 +60,17 @@ def to_json_line(record: Record) -> str:
     return json.dumps(record, ensure_ascii=False)
 
 
-def to_tab_separated(record: Record) -> str:
-    return "\t".join("-" if value is None else str(value) for value in record.values())
-
-
 def wants_table(as_json: bool) -> bool:
     return not as_json and sys.stdout.isatty()
 
 
-def print_list(
-    records: Iterable[Record],
-    columns: Sequence[Column],
-    *,
-    as_json: bool,
-    empty: str,
-    piped: Callable[[Record], str] = to_json_line,
-) -> None:
-    """Print a table in a terminal, or the text `empty`. Print JSON lines with `--json`. Otherwise print what `piped`
-    makes of each record: scripts parse this, so it stays as it was released."""
+def print_list(records: Iterable[Record], columns: Sequence[Column], *, as_json: bool, empty: str) -> None:
+    """Print a table in a terminal, or the text `empty`. A pipe and `--json` get JSON lines."""
     if wants_table(as_json):
         print_table(records, columns, empty=empty)
         return
     for record in records:
-        click.echo(to_json_line(record) if as_json else piped(record))
+        click.echo(to_json_line(record))
 
 
 def print_table(records: Iterable[Record], columns: Sequence[Column], *, empty: str) -> None:

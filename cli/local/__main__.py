@@ -152,19 +152,16 @@ def down(platform: Platform) -> None:
 def status(platform: Platform, as_json: bool) -> None:
     """Show each process, its port and its health.
 
-    The exit code is 0 if all are healthy, otherwise 1.
+    The exit code is 0 if all are healthy, otherwise 1. A pipe gets JSON lines.
     """
     if not platform.is_running():
         raise Failure("not running; `make up` or `onehall up` starts it")
     healthy = print_processes(platform, as_json=as_json)
     for note in notes(platform):
-        # print the notes to standard error, because scripts read the table from standard output
+        # print the notes to standard error, because scripts read JSON lines from standard output
         click.echo(note, err=True)
     if wants_table(as_json):
-        # print this only for people at a terminal, because scripts read the table
         print_line(f"\n{describe_details(platform)}")
-    elif not as_json:
-        click.echo(translate("`onehall env` prints the URL and the settings, and `onehall logs` the logs."), err=True)
     sys.exit(0 if healthy else 1)
 
 

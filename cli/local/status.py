@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 from chassis.config.demo_mode import get_command_prefix
 from chassis.diagnostics.next_steps import command_here
 from cli.common.i18n import display_width, translate
-from cli.common.tables import Column, Record, print_list, wants_table
+from cli.common.tables import Column, Record, print_list
 from cli.local import monitoring, restarts
 from cli.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM, CLIENT_SECRET, PARTICULARS
@@ -205,16 +205,9 @@ def print_processes(platform: Platform, *, as_json: bool) -> bool:
         Column("PORT", "port"),
         Column("HEALTH", _describe_health, wraps=True),
     )
-    if not as_json and not wants_table(as_json):
-        print(f"{'process':<18}{'state':<10}{'pid':>8}{'port':>7}  health", flush=True)
-    print_list(processes, columns, as_json=as_json, empty="", piped=_to_line)
+    print_list(processes, columns, as_json=as_json, empty="")
     return all(process["is_healthy"] for process in processes)
 
 
 def _describe_health(process: Record) -> str:
     return "healthy" if process["is_healthy"] else f"NOT HEALTHY, read {process['log']}"
-
-
-def _to_line(process: Record) -> str:
-    pid = process["pid"] or "-"
-    return f"{process['process']:<18}{process['state']:<10}{pid:>8}{process['port']:>7}  {_describe_health(process)}"

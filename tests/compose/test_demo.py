@@ -119,7 +119,7 @@ def test_the_whole_tour_works_with_the_commands_that_it_shows(demo: Demo) -> Non
     demo.execute("timeout", "1200", "sh", "-c", "until test -e /data/filled; do sleep 1; done")
     with SHARED.using() as browser, taking_tour(browser, BASE) as newcomer:
         play_tour(newcomer, lambda command: demo.require(shlex.split(command)))
-    assert "NOT HEALTHY" not in demo.execute("onehall", "status")
+    assert '"is_healthy": false' not in demo.execute("onehall", "status")
 
 
 def test_a_second_container_does_not_open_the_same_data(demo: Demo) -> None:
@@ -155,4 +155,4 @@ def test_its_data_survives(demo: Demo, interrupt: Callable[[Demo], None]) -> Non
     demo.compose("up", "--wait")
     with demo.sign_in("citizen2") as api:
         assert api.get(f"/drafts/{draft['id']}").raise_for_status().json()["item"] == draft["item"]
-    assert "NOT HEALTHY" not in demo.execute("onehall", "status")
+    assert '"is_healthy": false' not in demo.execute("onehall", "status")

@@ -42,7 +42,7 @@ def test_an_installed_platform_starts_with_styled_pages_and_plays_its_story(envi
         assert len(shared) > 10_000
         assert all(".oh-" in style for style in of_page)
         assert any(".oh-tour" in style for style in of_page)
-        assert "NOT HEALTHY" not in onehall("status")
+        assert '"is_healthy": false' not in onehall("status")
         # the story has certificates, which are documents that need fonts
         assert "case.closed" in onehall("demo", "play")
     finally:

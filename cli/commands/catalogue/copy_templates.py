@@ -57,7 +57,7 @@ _COLUMNS = (
 @with_json_lines
 def list_templates(as_json: bool) -> None:
     """List the service items that `copy` can make."""
-    print_list(_load_templates(), _COLUMNS, as_json=as_json, empty="There are no templates.", piped=_to_line)
+    print_list(_load_templates(), _COLUMNS, as_json=as_json, empty="There are no templates.")
 
 
 def _load_templates() -> Iterator[Record]:
@@ -70,11 +70,6 @@ def _load_templates() -> Iterator[Record]:
 
 def _describe_parts(template: Record) -> str:
     return f" (parts: {', '.join(template['parts'])})" if template["parts"] else ""
-
-
-def _to_line(template: Record) -> str:
-    name = template["name"]
-    return f"{template['code']:<22} {name['zh-Hans']} / {name['en']}{_describe_parts(template)}"
 
 
 @click.command("copy")

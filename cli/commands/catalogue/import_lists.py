@@ -62,8 +62,7 @@ def show_lists(code: str | None, as_json: bool) -> None:
         shared_option_lists.use(option_list_store.load(session))
     if code is None:
         lists = [{"code": name, "entries": len(shared_option_lists.get(name))} for name in shared_option_lists.codes()]
-        piped = "{code:<22} {entries:,}".format_map
-        print_list(lists, _LIST_COLUMNS, as_json=as_json, empty="There are no shared lists.", piped=piped)
+        print_list(lists, _LIST_COLUMNS, as_json=as_json, empty="There are no shared lists.")
         return
     Choice(shared_option_lists.codes()).convert(code, None, None)
     if as_json or wants_table(as_json):

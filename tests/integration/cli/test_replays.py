@@ -1,12 +1,13 @@
 """`onehall events replay` and `list-replays` over a real database."""
 
+import json
 from functools import partial
 
 import pytest
 
 from onehall.contracts import topology
 from tests.support.messaging.subscriptions import Subscription
-from tests.support.servers.command_line import call_command, read_table
+from tests.support.servers.command_line import call_command, read_json_lines, read_table
 from tests.support.servers.processes import running, wait_until
 
 RELAY = ["chassis.relay", "cases"]
@@ -34,10 +35,12 @@ def test_a_range_is_replayed_to_a_subscriber_and_listed_until_done(servers, subs
     first, last = subscription.positions()[2], subscription.positions()[3]
     code, out, _ = run("replay", "--subscriber", subscription.queue.name, "--from", str(first), "--until", str(last))
     assert code == 0
-    replay = out.split()[-1]
-    assert out == f"{subscription.queue.name}\t{first}\t{last}\t{replay}\n"
-    listed = run("list-replays")[1]
-    assert f"cases\t{subscription.queue.name}\tagain\t{first - 1}\t{last}\t" in listed
+    queue = subscription.queue.name
+    replay = json.loads(out)["id"]
+    assert json.loads(out) == {"queue": queue, "from": first, "until": last, "id": replay}
+    [listed] = [row for row in read_json_lines(run("list-replays")[1]) if row["id"] == replay]
+    expected = {"source": "cases", "queue": queue, "kind": "again", "position": first - 1, "until": last}
+    assert listed.items() >= expected.items()
     [row] = [row for row in read_table(run("list-replays", is_terminal=True)[1]) if row["ID"] == replay]
     assert (row["QUEUE"], row["UNTIL"]) == (subscription.queue.name, str(last))
     with running(RELAY, servers.environment):
@@ -50,7 +53,7 @@ def test_a_service_name_selects_all_its_queues(servers, subscription, run):
         subscription.file(1)
         wait_until("there is history", subscription.positions)
     out = run("replay", "--subscriber", "rating")[1]
-    assert [line.split("\t")[0] for line in out.splitlines()] == [topology.service_queue("rating", "cases").name]
+    assert [row["queue"] for row in read_json_lines(out)] == [topology.service_queue("rating", "cases").name]
 
 
 @pytest.mark.slow
@@ -60,7 +63,7 @@ def test_a_source_without_events_in_the_range_does_not_block_the_others(servers,
         wait_until("there is history", subscription.positions)
     code, out, err = run("replay", "--subscriber", "notify", "--from", str(subscription.positions()[-1]))
     assert (code, err) == (0, "")
-    assert topology.service_queue("notify", "cases").name in [line.split("\t")[0] for line in out.splitlines()]
+    assert topology.service_queue("notify", "cases").name in [row["queue"] for row in read_json_lines(out)]
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from chassis.messaging import inbox
 from cli.local.platform import Platform
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseSubmitted
-from tests.support.servers.command_line import run_command
+from tests.support.servers.command_line import read_json_lines, run_command
 
 NUMBER = "202701040000000017"
 
@@ -38,7 +38,8 @@ def test_lost_commits_are_reported_until_they_are_cleared(servers: Platform) -> 
     deliver_new_event()
     (fault,) = list_faults()
     assert "1 event with the sequence of an earlier one: the database of cases has lost commits" in fault
-    assert f"notify\tcases\t{NUMBER}\t1\t" in run_command(servers.environment, "events", "list-conflicts")
+    (conflict,) = read_json_lines(run_command(servers.environment, "events", "list-conflicts"))
+    assert conflict.items() >= {"subscriber": "notify", "source": "cases", "subject": NUMBER, "sequence": 1}.items()
 
     assert "cleared: 1." in run_command(servers.environment, "events", "clear-conflicts")
     assert list_faults() == []

@@ -19,7 +19,7 @@ from services.notify.handlers.applicants import notify_applicant
 from services.notify.handlers.citizens import notify_rater
 from services.notify.sender import store as deliveries
 from services.notify.sender.delivery_attempt_types import Outcome
-from tests.support.servers.command_line import call_command
+from tests.support.servers.command_line import call_command, read_json_lines
 
 AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 CLERK, OPERATOR = (Actor(subject=role, client="web", roles=(role,)) for role in ("clerk", "operator"))
@@ -119,9 +119,10 @@ def test_failed_delivery_is_listed_and_retried(citizen, onehall):
     citizen.end("failed", "refused 550")
     for which in (("--case", citizen.number), ("--account", citizen.wang.subject)):
         code, listed = onehall("list", "--failed", *which)
-        (line,) = listed.splitlines()
-        id_, _, *facts = line.split("\t")
-        assert (code, facts) == (0, ["mail", "case.submitted", citizen.number, "failed", "1", "refused 550"])
+        (message,) = read_json_lines(listed)
+        facts = [message[key] for key in ("channel", "event", "number", "status", "attempts", "reason")]
+        assert (code, facts) == (0, ["mail", "case.submitted", citizen.number, "failed", 1, "refused 550"])
+    id_ = message["id"]
     shown = json.loads(onehall("show", id_)[1])
     assert (shown["recipient"], shown["last_error"]) == (citizen.wang.subject, "refused 550")
     assert onehall("retry", id_) == (0, "1 of 1 messages are sent again\n")
@@ -246,10 +247,8 @@ def test_delivered_status_is_distinct_from_sent(citizen, onehall):
     citizen.end("sent")
 
     def status():
-        by_channel = {
-            line.split("\t")[2]: line.split("\t")[5]
-            for line in onehall("list", "--case", citizen.number)[1].splitlines()
-        }
+        listed = read_json_lines(onehall("list", "--case", citizen.number)[1])
+        by_channel = {message["channel"]: message["status"] for message in listed}
         return by_channel["mail"], citizen.list(OPERATOR)["mail"]["status"]
 
     assert status() == ("sent", "sent")

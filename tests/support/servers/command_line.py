@@ -4,10 +4,12 @@ than most of its commands."""
 from __future__ import annotations
 
 import io
+import json
 import re
 import sys
 from collections.abc import Mapping
 from contextlib import redirect_stderr, redirect_stdout
+from typing import Any
 
 import click
 import pytest
@@ -43,6 +45,11 @@ def run_command(environment: Mapping[str, str], *arguments: str) -> str:
     code, output, errors = call_command(environment, *arguments)
     assert code == 0, errors
     return output
+
+
+def read_json_lines(output: str) -> list[dict[str, Any]]:
+    """Return the records of a list that a command has printed into a pipe."""
+    return [json.loads(line) for line in output.splitlines()]
 
 
 def read_table(output: str) -> list[dict[str, str]]:

@@ -95,7 +95,7 @@ def effects(rating_database):
 @pytest.fixture
 def onehall(servers):
     def run(*arguments):
-        return [line.split("\t") for line in run_command(servers.environment, "events", *arguments).splitlines()]
+        return run_command(servers.environment, "events", *arguments).splitlines()
 
     return run
 
@@ -126,19 +126,15 @@ def test_a_dead_letter_blocks_its_case_in_every_replica_until_redriven_or_discar
     assert effects(redriven) == effects(discarded) == [1]
 
     # the commands show dead letters and parked events, and the metric counts the parked ones
-    assert {(line[3], line[4]) for line in onehall("list-dead", "--subscriber", "rating")} == {
-        (redriven, "2"),
-        (discarded, "2"),
-    }
-    letters = [json.loads(line) for [line] in onehall("list-dead", "--subscriber", "rating", "--json")]
+    letters = [json.loads(line) for line in onehall("list-dead", "--subscriber", "rating", "--json")]
     assert {(letter["subject"], letter["sequence"]) for letter in letters} == {(redriven, 2), (discarded, 2)}
     assert {letter["error"] for letter in letters} == {"ZeroDivisionError"}
-    assert {line[-1] for line in onehall("list-dead", "--subscriber", "rating")} == {letter["id"] for letter in letters}
+    assert [json.loads(line) for line in onehall("list-dead", "--subscriber", "rating")] == letters
     for command in ("list-dead", "list-parked"):
         table = read_table(call_command(servers.environment, "events", command, is_terminal=True)[1])
         assert {redriven, discarded} <= {row["SUBJECT"] for row in table}
-    parked = {(line[2], line[3]) for line in onehall("list-parked")}
-    assert {(subject, sequence) for subject in (redriven, discarded) for sequence in ("3", "4")} <= parked
+    parked = {(event["subject"], event["sequence"]) for event in map(json.loads, onehall("list-parked"))}
+    assert {(subject, sequence) for subject in (redriven, discarded) for sequence in (3, 4)} <= parked
     wait_until("the metric tells", lambda: replicas.parked() >= 4)
     # each line about a failure names the trace in which it happened
     failures = [line for line in replicas.logged() if trace_id in str(line["traceparent"])]
