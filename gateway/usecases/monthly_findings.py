@@ -83,9 +83,8 @@ def list_findings(found: Found, topics: Found | None, translate: Catalogue, *, m
     every += [_of_search(each) for each in found["searches"]]
     every += [_of_waits(each, translate) for each in found.get("waits", ())]
     every += _of_texts(topics, translate, may_read=may_read) if topics else ()
-    # a newer release of a service may find what this gateway has no translation for
-    known = (each for each in every if each.people >= MIN_PEOPLE and f"finding.{each.kind}" in translate)
-    return sorted(known, key=lambda each: -each.people)
+    frequent = (each for each in every if each.people >= MIN_PEOPLE)
+    return sorted(frequent, key=lambda each: -each.people)
 
 
 def top_findings(findings: Sequence[Finding]) -> list[Finding]:

@@ -142,7 +142,7 @@ def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[s
     for control in controls:
         name = control.attributes["name"] or ""
         if name in base and base & posted:
-            # an open page of release 0.2 or older has no checksums. Those of the new text would then be wrong
+            # a field that was not posted stays empty: the new text's checksums would hide a conflict
             control.attributes["value"] = values[name][0] if values[name] else ""
         if _is_skipped(control):
             continue

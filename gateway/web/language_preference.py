@@ -2,8 +2,7 @@
 language.
 
 It is saved when it is chosen, so other pages need no RPC for it. A choice from before the sign-in is valid for ten
-minutes, and so is one that could not be saved at once. A browser may still have a choice from release 0.1, which did
-not save languages: it is used until the account has one.
+minutes, and so is one that could not be saved at once.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ from typing import Any
 from fastapi import Request
 
 from gateway.auth.channels import Channel
-from gateway.auth.sessions import CHOSEN, LANGUAGE, Visitor
+from gateway.auth.sessions import CHOSEN, Visitor
 from gateway.i18n import is_language
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import identity, notify
@@ -29,7 +28,7 @@ log = logging.getLogger(__name__)
 
 async def save_chosen_language(request: Request, channel: Channel, visitor: Visitor) -> None:
     requested = _from_query(request)
-    chosen = requested or _from_cookie(request, channel, visitor)
+    chosen = requested or _from_cookie(request, channel)
     # a choice of this moment is always saved. What this process has cached of the account may be half a minute old, and
     # another process may have saved a choice since then
     is_known = requested is None and chosen == visitor.locale and visitor.has_chosen_language
@@ -63,10 +62,9 @@ def _from_query(request: Request) -> str | None:
     return requested if is_language(requested) and is_own else None
 
 
-def _from_cookie(request: Request, channel: Channel, visitor: Visitor) -> str | None:
+def _from_cookie(request: Request, channel: Channel) -> str | None:
     if not channel.is_own_device:
         # the cookie of a kiosk may be from the person before
         return None
-    read = get_state(request).cookies.read
-    stored = read(request, CHOSEN) or (None if visitor.has_chosen_language else read(request, LANGUAGE))
+    stored = get_state(request).cookies.read(request, CHOSEN)
     return stored if is_language(stored) else None

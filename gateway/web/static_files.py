@@ -21,9 +21,8 @@ CACHE_FOR_A_YEAR = "public, max-age=31536000, immutable"
 URL, so browsers may cache these files forever."""
 CACHE_FOR_A_DAY = "public, max-age=86400"
 NO_CACHE = "no-cache"
-"""For a file that was requested with another version: a page of the previous release is still open, or a page of the
-next release has reached this gateway during an upgrade. If browsers cached the response, it would break all later
-pages."""
+"""For a file that was requested with another version: its page was opened before an upgrade. If browsers cached
+the response, it would break the pages of that version after a restore."""
 
 _COMPRESSED_SCRIPT = ".js.gz"
 _VERSIONED = (".css", ".js", _COMPRESSED_SCRIPT)
@@ -52,9 +51,7 @@ class _Files(StaticFiles):
         if scope.get("asked_version") == version_of(file):
             response.headers["Cache-Control"] = CACHE_FOR_A_YEAR
         else:
-            # cached pages of releases up to 0.2 have the version in the query string
-            has_version_in_query = scope["query_string"] and not colour
-            is_other_version = "asked_version" in scope or has_version_in_query or file.endswith(_VERSIONED)
+            is_other_version = "asked_version" in scope or file.endswith(_VERSIONED)
             response.headers["Cache-Control"] = NO_CACHE if is_other_version else CACHE_FOR_A_DAY
         return response
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 from typing import Any
 
 from starlette.datastructures import FormData
+from starlette.exceptions import HTTPException
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import CHOSEN, CHOSEN_SECONDS, LANGUAGE, LANGUAGE_SECONDS
@@ -74,8 +75,7 @@ def chosen_in(posted: FormData) -> dict[str, Any]:
     they do not change."""
     topics = {topic: _texts(posted, f"by-{topic}") for topic in TOPICS if topic in posted.getlist("topic")}
     if not topics:
-        # an open page of release 0.1 has only channels
-        return {"locale": text_in(posted, "locale"), "channels": _texts(posted, "channels")}
+        raise HTTPException(400)
     if ACTION in topics:
         topics[ACTION] = ["inbox", *topics[ACTION]]
     begins, ends = (text_in(posted, name).replace("：", ":") for name in ("quiet-from", "quiet-until"))

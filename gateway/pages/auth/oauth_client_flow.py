@@ -28,8 +28,7 @@ from onehall.contracts.errors import NotFound, NotPermitted
 SCOPE = "openid profile cases offline_access"
 MAX_TARGET_LENGTH = 2_000
 BROWSER = re.compile(r"[\w-]{32}", re.ASCII)
-"""Matches the value of the cookie that proves that this browser has begun a sign-in. Cookies of release 0.1 have
-another format."""
+"""Matches the value of the cookie that proves that this browser has begun a sign-in."""
 
 
 @dataclass(frozen=True, slots=True)

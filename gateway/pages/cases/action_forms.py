@@ -437,19 +437,17 @@ def seen_in(posted: FormData) -> list[str]:
     return [str(code)[:64] for code in posted.getlist("seen")][:50]
 
 
-def _read_as(posted: FormData, action: str, name: str) -> str:
-    """Return the name that a field has in this posted form. It usually begins with the action. In an open page of
-    release 0.2 or older, it does not."""
-    is_named_so = any(each.startswith(f"{action}.") for each in posted)
-    return f"{action}.{name}" if is_named_so else name
+def _field_name(action: str, name: str) -> str:
+    """All actions share one form, so a field begins with its action. Only those of a `CorrectionForm` do not."""
+    return name if action == "request_correction" else f"{action}.{name}"
 
 
 def _typed(posted: FormData, action: str, name: str) -> str:
-    return text_in(posted, _read_as(posted, action, name))
+    return text_in(posted, _field_name(action, name))
 
 
 def _ticked(posted: FormData, action: str, name: str) -> list[str]:
-    found = posted.getlist(_read_as(posted, action, name))
+    found = posted.getlist(_field_name(action, name))
     return [str(each).replace("\r\n", "\n")[:500] for each in found][:50]
 
 

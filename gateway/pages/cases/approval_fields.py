@@ -105,8 +105,7 @@ def list_marks(schema: Mapping[str, Any]) -> list[str]:
 
 
 def granted_in(posted: FormData) -> dict[str, Any] | None:
-    """Return what was typed into these fields, or `None` for an open page of release 0.3 or older. `cases` checks
-    it."""
+    """Return what was typed into these fields, or `None` if the page has no draft of a result. `cases` checks it."""
     return read_values(posted, PREFIX, text_in(posted, SENT).split()) if SENT in posted else None
 
 

@@ -11,7 +11,6 @@ from types import MappingProxyType
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
-from fastapi import Query
 from pydantic import Field, TypeAdapter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
@@ -176,14 +175,6 @@ async def _other_work(page: Page) -> dict[str, int] | None:
 
 def _capped(count: int) -> str:
     return f"{MAX_COUNTED}+" if count > MAX_COUNTED else str(count)
-
-
-@router.get("/next")
-async def show_next_case(
-    page: ThisPage, after: Annotated[str, Query(max_length=40)] = "", acted: bool = False
-) -> Response:
-    """Redirect to the next case without reserving it. Only open pages of releases up to 0.2 have a link to this URL."""
-    return _redirect_to(await page.call(cases.get_next_work, after, acted), {})
 
 
 @router.post("/next")

@@ -6,11 +6,10 @@ import hashlib
 from typing import Any
 
 from starlette.datastructures import FormData
-from starlette.responses import JSONResponse, RedirectResponse, Response
+from starlette.responses import JSONResponse, Response
 
 from chassis.domain.responses.drafts import SavedDraft
 from gateway.http.lazy_routes import Router
-from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.forms import for_whom
 from gateway.pages.forms.chosen_situation import chosen_in
 from gateway.pages.forms.field_names import CHANGED, html_name, question_name
@@ -28,7 +27,6 @@ router = Router(prefix="/drafts")
 
 MAX_FIELDS = 200
 _NONE = object()
-JSON = "application/json"
 BEFORE_DRAFT = "begun_offline"
 """The name of a field that a script sends if there was no draft when somebody began to type. This happens without a
 network, and on the first page of an application."""
@@ -41,10 +39,7 @@ MAX_SAVE_ID_LENGTH = 80
 
 @router.post("/{draft:code}")
 async def save_changes(page: ThisPage, draft: str) -> Response:
-    """Save the answers that were just changed. The page's script sends them and names them in the field `changed`.
-    Without a script, the whole form is saved."""
-    if JSON not in page.request.headers.get("accept", ""):
-        return await save_whole(page, draft, await save_uploads(page, lambda _: {"draft": draft}))
+    """Save the answers that were just changed. The page's script sends them and names them in the field `changed`."""
     if page.visitor is None:
         return _refuse_script(page, "unsent.signed-out", 401)
     posted = await page.form()
@@ -118,14 +113,6 @@ def save_in(posted: FormData) -> dict[str, Any]:
     if not named and opener:
         named = hashlib.sha256(opener.encode()).hexdigest()[:32]
     return {"save": named} if named else {}
-
-
-async def save_whole(page: Page, draft: str, posted: FormData) -> Response:
-    """Save all answers of a form. Only open pages of releases up to 0.2 still send the whole form to this URL."""
-    item = await item_of(page, draft, posted)
-    typed = FilledForm.posted(item, posted, page.translate).content
-    await save_draft(page, draft, item["code"], typed, posted)
-    return RedirectResponse(f"{page.channel.base}/drafts/{draft}?saved=1", 303)
 
 
 def _refuse_script(page: Page, key: str, status: int) -> Response:

@@ -15,11 +15,10 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.http.lazy_routes import Router
-from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.documents.evidence import offers
 from gateway.pages.filing import quick_filing
 from gateway.pages.filing.applicant_choice import ask_for_whom
-from gateway.pages.filing.autosave import BEFORE_DRAFT, save_whole
+from gateway.pages.filing.autosave import BEFORE_DRAFT
 from gateway.pages.filing.draft_context import ALL, draft_url
 from gateway.pages.filing.eligibility import DESPITE, Start, get_start
 from gateway.pages.filing.questions import save_first, show_first
@@ -108,13 +107,10 @@ async def show_reminder(page: ThisPage, code: str, day: str = "") -> Response:
 
 @router.post("/{code:code}/apply")
 async def begin(page: ThisPage, code: str) -> Response:
-    # an open page of release 0.2 or older also sends the files of the whole form
-    posted = await save_uploads(page, lambda sent: {"draft": text_in(sent, "idempotency_key")})
+    posted = await page.form()
     key = text_in(posted, "idempotency_key")[:64] or str(uuid.uuid4())
     if BEFORE_DRAFT in posted:
         return await save_first(page, code, key, posted)
-    if "item" in posted:
-        return await save_whole(page, key, posted)
     start = await _start(page, code, posted_answers(posted))
     if start.has_faults or (start.hindrances and DESPITE not in posted):
         return _show(page, start, status=422)

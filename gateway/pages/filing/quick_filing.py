@@ -29,7 +29,7 @@ from gateway.pages.filing.eligibility import Start, get_start
 from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Field, Section, build_field
 from gateway.pages.forms.repeating_groups import changes_in
-from gateway.pages.forms.schema_form import ASKED, FilledForm
+from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, id_number_of
 from gateway.web.page import Page, ThisPage, text_in
@@ -276,11 +276,7 @@ async def confirm(page: ThisPage, draft: str) -> Response:
             return RedirectResponse(opened.address, 303)
         item = opened.item
         typed = FilledForm.posted(item, posted, page.translate)
-        # an open page of release 0.3 does not name its questions
-        changes = {
-            name: typed.content.get(name)
-            for name in changes_in(posted, item, [*posted_answers(posted), *posted.getlist(ASKED)])
-        }
+        changes = {name: typed.content.get(name) for name in changes_in(posted, item)}
         saved = await save_draft(page, draft, item["code"], changes, posted)
     except NotFound:
         # the draft was already filed: somebody who presses the button twice is led to the case

@@ -86,23 +86,17 @@ def _over(page: Page, error: str, waiting: dict[str, Any]) -> Response:
     """Show a page that says that the sign-in has ended without success: it was denied, it has expired, or another tab
     has already fetched its tokens."""
     reason = "denied" if error == "access_denied" else "expired"
-    response = page.render("kiosk/session_ended.html", reason=reason, next=_onward(waiting))
+    response = page.render("kiosk/session_ended.html", reason=reason, next=waiting["next"])
     page.cookies.delete(response, KIOSK_WAIT)
     return response
 
 
 async def _sign_in(page: Page, tokens: dict[str, Any], waiting: dict[str, Any]) -> Response:
     secret = await page.state.web_sessions.begin(CLIENT, tokens, page.cookies.read(page.request, KIOSK))
-    response = RedirectResponse(_onward(waiting), 303)
+    response = RedirectResponse(waiting["next"], 303)
     page.cookies.set(response, KIOSK, secret)
     page.cookies.delete(response, KIOSK_WAIT)
     return response
-
-
-def _onward(waiting: dict[str, Any]) -> str:
-    """Return the URL of the page that the person chose before the sign-in. A cookie of releases up to 0.2 does not name
-    one: then return the first page."""
-    return str(waiting.get("next", FIRST_PAGE))
 
 
 async def _call_provider(page: Page, endpoint: str, form: dict[str, str]) -> dict[str, Any] | None:

@@ -69,7 +69,7 @@ def read(key: str | None) -> Position:
     if key is None:
         return Position()
     day_text, _, number = key.partition(" ")
-    # links of releases up to 0.3 leave out the day of a case without a deadline
+    # a cursor of a list in the order of deadlines is valid, too, and may have no day
     day = date.fromisoformat(day_text) if day_text else _NO_DEADLINE
     turn = min(max((day.year - _FIRST_YEAR) // _YEARS, TODAY), WAITING)
     day = day.replace(year=day.year - turn * _YEARS)

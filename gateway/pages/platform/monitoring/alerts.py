@@ -63,7 +63,7 @@ class Alert:
 
     @property
     def _is_known(self) -> bool:
-        """During an upgrade, Prometheus may have the rules of another release."""
+        """Prometheus may have the city's own rules, or those of another release."""
         return f"alert.{self.name}.title" in CATALOGUES[DEFAULT]
 
 

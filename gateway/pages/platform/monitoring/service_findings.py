@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Final, TypeVar
 
 from chassis.diagnostics.finding_records import from_record
-from chassis.diagnostics.findings import Finding, State, has_text, without_repeats
+from chassis.diagnostics.findings import Finding, State, without_repeats
 from chassis.domain.responses.diagnostics import FindingList
 from chassis.domain.responses.records import RecordRegister
 from gateway import city
@@ -81,5 +81,4 @@ def _unpack(service: str, response: FindingList | None) -> list[Finding]:
     unseen = Finding(State.UNSEEN, "service-unseen", {"service": service}, next="onehall doctor")
     if response is None:
         return [unseen]
-    # during an upgrade, a service may find something for which this gateway has no words yet
-    return [from_record(record) if has_text(f"{record['code']}.says") else unseen for record in response["findings"]]
+    return [from_record(record) for record in response["findings"]]

@@ -12,7 +12,6 @@ from sqlalchemy import Engine, event, text
 
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Mainland, Override, UniformCalendars
 from chassis.domain.working_days import WEEKDAYS, add_days, count_days, end_of, start_of
-from chassis.util.pagination import encode
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import (
     ELSEWHERE,
@@ -178,7 +177,7 @@ def test_what_is_missing_is_listed_with_its_day_and_stays_out_of_the_event(work)
 
 
 def test_reasons_are_stored_separately_from_the_missing_list(work):
-    """Replicas of the previous release cannot read a missing thing with a field that they do not know."""
+    """Released versions of the departments' library cannot read a missing thing with a field that they do not know."""
     number = work.file()
     missing = [{"document": "photo", "reason": "unreadable"}, {"field": "address"}]
     work.act(number, "request_correction", CLERK, details={"missing": missing})
@@ -538,10 +537,6 @@ def test_waiting_cases_come_last_in_the_worklist_however_old_their_deadline(work
             cursor = page["next"]
         assert seen == in_order, size
     assert listed(work, COLLEAGUE)["items"][0]["number"] == theirs
-    legacy_cursor = encode(f"{NOW.date()} {in_correction}")
-    assert [case["number"] for case in listed(work, OFFICER, cursor=legacy_cursor)["items"]] == in_order, (
-        "a page that was opened before an upgrade leads on"
-    )
     assert [case["number"] for case in listed(work, OFFICER, "mine")["items"]] == [mine]
     with cases_database.transaction() as session:
         tx = transaction(session, OFFICER, NOW)

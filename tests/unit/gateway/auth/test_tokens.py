@@ -39,7 +39,7 @@ def test_token_of_a_dynamically_registered_client_grants_no_role() -> None:
     work = {"roles": ["officer"], "department": "civil-affairs", "hall": "civic-centre"}
     token = make_token(client_id="dyn-" + "0a" * 12, **work)
     actor = asyncio.run(tokens_of(FakeRpc()).actor_of(token))
-    # a gateway of the previous release passes them on
+    # a service does not rely on the gateway for this
     passed_on = Actor.from_dict(actor.to_dict() | work)
     for each in (actor, passed_on):
         assert (each.roles, each.department, each.hall, each.role) == ((), None, None, "citizen")

@@ -551,16 +551,13 @@ def test_slow_unread_count_times_out_without_blocking_the_home_page(monkeypatch:
     assert rpc.of("notify.get_unread") == []
 
 
-def test_preferences_from_an_open_page_of_release_0_1_are_saved() -> None:
-    rpc, client = signed_in(
-        {
-            "notify.open_inbox": EMPTY,
-            "notify.set_preferences": None,
-        }
-    )
-    assert client.post("/inbox/preferences", data={"locale": "zh-Hant", "channels": ["inbox"]}).status_code == 303
-    assert rpc.of("notify.set_preferences") == [({"locale": "zh-Hant", "channels": ["inbox"]},)]
-    assert '<html lang="zh-Hant"' in client.get("/inbox").text
+def test_preferences_without_their_topics_are_refused_with_advice() -> None:
+    rpc, client = signed_in({"notify.set_preferences": None})
+    posted = {"locale": "zh-Hant", "channels": ["inbox"]}
+    page = client.post("/inbox/preferences", data=posted, headers=BROWSER | {"Accept-Language": "en"})
+    assert page.status_code == 400
+    assert "Open the page again" in page.text
+    assert rpc.of("notify.set_preferences") == []
 
 
 def test_an_error_is_a_page_for_a_browser() -> None:
@@ -795,14 +792,6 @@ def test_the_worklist_says_if_other_work_cannot_be_counted(counts) -> None:
     _, client = signed_in(answers, roles=["officer"])
     shown = client.get("/work", headers={"Accept-Language": "en"}).text
     assert ("It is not known right now" in shown) is (counts != {})
-
-
-@pytest.mark.parametrize(("following", "leads_to"), [("OH-2", "/cases/OH-2"), (None, "/work")])
-def test_an_officer_goes_on_to_the_next_case_or_back_to_the_list(following: str | None, leads_to: str) -> None:
-    rpc, client = signed_in({"cases.get_next_work": following}, roles=["officer"])
-    assert client.get("/work/next?after=OH-1").headers["location"] == leads_to
-    client.get("/work/next?after=OH-1&acted=1")
-    assert rpc.of("cases.get_next_work") == [("OH-1", False), ("OH-1", True)]
 
 
 @pytest.mark.parametrize(("following", "leads_to"), [("OH-2", "/cases/OH-2"), (None, "/work")])

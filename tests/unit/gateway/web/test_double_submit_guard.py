@@ -94,7 +94,7 @@ def test_submit_after_the_guard_interval_is_accepted(officer: Browser, clock: Cl
         clock.now += double_submit_guard.MIN_VISIBLE_SECONDS
 
 
-def test_a_page_that_was_opened_by_a_link_or_before_an_upgrade_takes_a_press_at_once(officer: Browser) -> None:
+def test_a_page_that_was_opened_by_a_link_takes_a_press_at_once(officer: Browser) -> None:
     approve(officer, officer.gateway.get(CASE, headers=HTML))
     opened = officer.gateway.get(CASE, headers=HTML)
     assert SEEN_AT not in opened.text

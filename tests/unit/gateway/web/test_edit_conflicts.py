@@ -71,7 +71,7 @@ def test_conflicting_fields_are_reported_and_the_rest_is_merged() -> None:
     merged = merge(typed, now, FormData({CHECKSUMS_FIELD: checksums_of(read)}))
     assert merged.typed == typed | {"title": "Opening hours"}
     assert (merged.theirs, merged.taken) == ({"text": "From 9\nto 6"}, {"title"})
-    # a page that was opened before the upgrade has no checksums. So we cannot know what was typed, and change nothing
+    # without checksums, we cannot know what was typed, and change nothing
     assert merge(typed, now, FormData({})).typed == typed
 
 

@@ -91,7 +91,7 @@ def test_refilled_form_keeps_its_old_revision_for_optimistic_locking() -> None:
     page, _ = fill_in(form, "/x", [("revision", "3"), ("_read", "t=old"), ("t", "A")])
     assert 'name="revision" value="3"' in page
     assert 'name="_read" value="t=old"' in page
-    # a page that was opened before an upgrade has no checksums
+    # a post without checksums does not get those of the new text
     page, _ = fill_in(form, "/x", [("revision", "3"), ("t", "A")])
     assert 'name="_read" value=""' in page
 

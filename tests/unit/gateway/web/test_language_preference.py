@@ -53,14 +53,6 @@ def test_what_was_chosen_before_the_sign_in_is_saved_after_it() -> None:
     assert "onehall_chosen_language" not in gateway.cookies
 
 
-@pytest.mark.parametrize(("has_chosen", "expected"), [(False, SAVED), (True, [])])
-def test_a_browsers_old_choice_counts_until_there_is_one_of_the_account(has_chosen: bool, expected: Any) -> None:
-    gateway, rpc = visiting(language_chosen=has_chosen)
-    gateway.cookies.set("onehall_language", "en")
-    gateway.get("/account/")
-    assert saved(rpc) == expected
-
-
 def test_the_last_choice_counts_whichever_gateway_has_saved_the_one_before() -> None:
     first, rpc = visiting()
     second = make_gateway_client(rpc)

@@ -56,7 +56,6 @@ def test_service_error_is_mapped_to_its_problem(error_class: type[Exception]) ->
 def test_a_refused_action_comes_with_those_that_are_possible(
     extra_args: tuple[list[str], ...], expected: list[str] | None
 ) -> None:
-    """Services of the previous release do not name the possible actions."""
     refusal = errors.ActionNotAllowed("approve", "submitted", *extra_args)
     response = make_gateway_client(FakeRpc({"cases.act_on_case": refusal})).post(
         "/api/v1/cases/OH-1/actions", json={"action": "approve"}, headers=bearer() | {"Accept-Language": "en"}

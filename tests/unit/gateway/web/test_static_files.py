@@ -24,7 +24,7 @@ def cache_control_of(gateway, url):
 @pytest.mark.parametrize("file", ["build/onehall.css", "build/icons.svg", "typed.js"])
 def test_file_is_cached_only_under_its_own_versioned_url(gateway, file):
     assert cache_control_of(gateway, static_url(file)) == CACHE_FOR_A_YEAR
-    # a page of the next release asks the previous gateway, or an open page of the previous one asks this one
+    # a page that was opened before an upgrade
     other = static_url(file).replace("/v-", "/v-0")
     assert cache_control_of(gateway, other) == NO_CACHE
     assert gateway.get(other).content == (STATIC / file).read_bytes()

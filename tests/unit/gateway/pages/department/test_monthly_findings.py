@@ -162,11 +162,6 @@ def test_each_subject_is_named_once() -> None:
     assert re.findall(r"<strong>(\d+)</strong>", page) == ["504", "40", "31"]
 
 
-def test_a_finding_of_a_newer_release_is_left_out() -> None:
-    page = opened(FOUND | {"findings": [SLOW | {"kind": "new", "count": 99}]})[1].get("/work/mend").text
-    assert re.findall(r"<strong>(\d+)</strong>", page) == ["12", "11"]
-
-
 @pytest.mark.parametrize(("found", "expected"), [(FOUND, "加快“审核居住情况”"), (NOTHING, "办件中没有突出的问题。")])
 def test_page_degrades_with_a_notice_if_rating_is_down(found: Any, expected: str) -> None:
     page = opened(found, ServiceUnavailable("rating"))[1].get("/work/mend")
