@@ -256,7 +256,10 @@ class WorkRenewalDue(WorkNotice):
 
 
 class WorkPaymentUnconfirmed(WorkNotice):
-    """An API client has approved a payment without confirming its warnings. Only supervisors get it."""
+    """An API client has approved a payment without confirming its warnings. Only supervisors get it.
+
+    It is no longer published, because such an approval is refused. Queues and dead letters may still have it.
+    """
 
     type = "work.payment-unconfirmed"
 
