@@ -9,7 +9,7 @@ from functools import cache
 from importlib.metadata import PackageNotFoundError, distribution
 from pathlib import Path
 
-VERSION = "1.0.0"
+VERSION = "2.0.0"
 """The only source of the version. Both Python packages read it when they are built."""
 
 PREVIOUS = "0.9"

@@ -37,7 +37,7 @@ labels:
 
 images:
   - name: onehall
-    newTag: 1.0.0
+    newTag: 2.0.0
 
 # What every process has in common stands once, in process.yaml; what every relay has, in relay.yaml
 patches:

@@ -9,7 +9,7 @@ resources:
 images:
   - name: onehall
     newName: registry.example/onehall
-    newTag: 1.0.0
+    newTag: 2.0.0
 
 configMapGenerator:
   - name: onehall

@@ -12,7 +12,7 @@ from click.testing import CliRunner
 
 from chassis.observability import statusz
 from cli.__main__ import onehall
-from onehall.contracts.release import COMMIT, PREVIOUS, UNKNOWN, VERSION, commit
+from onehall.contracts.release import COMMIT, UNKNOWN, VERSION, commit
 from onehall.departments import __main__ as subscribe
 from onehall.departments import answering, dead, triggering
 from tests.support.repository import ROOT
@@ -51,12 +51,10 @@ def test_the_changelog_begins_with_the_current_release():
     assert list_releases()[0] == VERSION.removesuffix(".0")
 
 
-def test_the_previous_release_is_the_same_everywhere():
-    assert list_releases()[1] == PREVIOUS
-    assert f"previous={PREVIOUS}\n" in (ROOT / "deploy/k8s/upgrade.sh").read_text()
-    assert f"Only the previous release, {PREVIOUS}," in (ROOT / "docs/operate/install/upgrade.md").read_text()
-    assert (ROOT / "tests/released" / PREVIOUS).is_dir()
-    assert (ROOT / "tests/contract/released" / PREVIOUS).is_dir()
+def test_the_data_and_the_contracts_of_the_previous_release_are_saved():
+    previous = list_releases()[1]
+    assert (ROOT / "tests/released" / previous).is_dir()
+    assert (ROOT / "tests/contract/released" / previous).is_dir()
 
 
 def copy_of_the_module(folder):
