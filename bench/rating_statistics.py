@@ -23,8 +23,8 @@ from chassis.migrate import migrate
 from cli.local import database
 from cli.local.platform import Platform
 from onehall.contracts.actors import Actor
-from services.rating.encounters import case_rating_commands
 from services.rating.statistics import counters, queries
+from tests.support.rating.encounters import rate_closing
 from tests.support.rating.transactions import rating_transaction
 
 FEW, MANY = 1_000, 1_000_000
@@ -116,6 +116,5 @@ def _rate(session: Session) -> object:
         "region": "511602",
         "kind": "public-service",
         "applicant": citizen.subject,
-        "status": "closed",
     }
-    return case_rating_commands.rate_case(rating_transaction(session, citizen), case, 5, None)
+    return rate_closing(rating_transaction(session, citizen), case, 5, None)

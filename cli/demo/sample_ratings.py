@@ -5,19 +5,18 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Final
+from typing import Any, Final
 
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from chassis.domain.responses.cases import CaseView
 from cli.demo import texts
 from cli.demo.sample_applications import Person
 from cli.demo.sample_cases import DEPARTMENT, Staff
-from services.cases.core import store as cases
+from services.cases.casework.progress.rateable_encounters import get_encounters
 from services.cases.core.transaction import Transaction as CasesTransaction
-from services.cases.core.views import case_view
-from services.rating.encounters.case_rating_commands import rate_case
+from services.rating.encounters.coercion_flags import Origin
+from services.rating.encounters.commands import rate_encounter
 from services.rating.rectifications import commands as rectifications
 from services.rating.rectifications.store import find_of_opinion
 from services.rating.store import is_unrated
@@ -28,9 +27,10 @@ PRAISE: Final = (texts.NO_QUEUE, None, None, texts.WELL_EXPLAINED, None)
 
 _IN_HISTORY: Final = text(
     """
-    SELECT h.number, h.at, h.channel, CAST(CAST(body AS jsonb) #>> '{data,score}' AS integer) AS score
+    SELECT h.number, h.at, h.channel, applicant,
+        CAST(CAST(body AS jsonb) #>> '{data,score}' AS integer) AS score
     FROM cases JOIN case_history AS h USING (number) JOIN outbox ON subject = h.number AND outbox.sequence = h.sequence
-    WHERE applicant = ANY (:accounts) AND h.event = 'case.rated' ORDER BY h.at, h.number
+    WHERE applicant = ANY (:accounts) AND h.event = 'case.rated' ORDER BY h.number, h.sequence
     """
 )
 _KNOWN: Final = text("SELECT count(*) FROM ratings WHERE number = ANY (:numbers)")
@@ -38,7 +38,8 @@ _KNOWN: Final = text("SELECT count(*) FROM ratings WHERE number = ANY (:numbers)
 
 @dataclass(frozen=True, slots=True)
 class Rating:
-    case: CaseView
+    case: dict[str, Any]
+    """With its encounters, as `cases` describes it to `rating`."""
     person: Person
     score: int
     channel: str
@@ -60,11 +61,12 @@ def plan(tx: CasesTransaction, people: Sequence[Person]) -> list[Rating]:
     """Return the ratings that the histories of these people's cases name."""
     by_account = {person.account: person for person in people}
     accounts = {"accounts": list(by_account)}
-    planned = {row.number: (row.score, row.channel, row.at) for row in tx.session.execute(_IN_HISTORY, accounts)}
-    return [
-        Rating(case_view(case, tx.catalogue), by_account[case.applicant], *planned[number])
-        for number, case in sorted(cases.load_cases(tx.session, planned).items())
-    ]
+    ratings = []
+    for row in tx.session.execute(_IN_HISTORY, accounts).all():
+        person = by_account[row.applicant]
+        case = get_encounters(replace(tx, actor=person.on(row.channel)), row.number)
+        ratings.append(Rating(case, person, row.score, row.channel, row.at))
+    return ratings
 
 
 def are_invited(session: Session, ratings: Sequence[Rating]) -> bool:
@@ -81,10 +83,14 @@ def give(tx: Transaction, rating: Rating, staff: Staff, praise: str | None) -> N
     if rating.score == BAD_SCORE:
         department = rating.case["department"]
         complaint = _SENT_AROUND if department == DEPARTMENT else _TOO_SLOW
-        rate_case(citizen, rating.case, rating.score, complaint.comment)
+        _rate(citizen, rating, complaint.comment)
         _put_right(citizen, replace(citizen, actor=staff.officers[department]), rating.case["number"], complaint)
     else:
-        rate_case(citizen, rating.case, rating.score, praise if rating.score == 5 else None)
+        _rate(citizen, rating, praise if rating.score == 5 else None)
+
+
+def _rate(citizen: Transaction, rating: Rating, comment: str | None) -> None:
+    rate_encounter(citizen, rating.case, None, {"score": rating.score, "comment": comment}, Origin())
 
 
 def _put_right(citizen: Transaction, officer: Transaction, number: str, complaint: _Complaint) -> None:

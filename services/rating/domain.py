@@ -10,7 +10,7 @@ from typing import Any, Final
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Relation, Target, relation
-from onehall.contracts.errors import CaseNotClosed, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.events import CaseEvent
 from onehall.contracts.regions import is_competent, is_served_at_hall
 from services.rating.rating_record import GOOD
@@ -77,19 +77,6 @@ class ItemStatistics:
     def good_rate(self) -> float:
         """The share of ratings that are not negative, from 0 to 1."""
         return round(self.good / self.count, 4)
-
-
-def require_ratable(case: Mapping[str, Any], actor: Actor) -> RatedCase:
-    """Check that the actor may rate a case, and return its data. Only the applicant may rate it, and only when it is
-    closed. `case` is the case as the actor sees it."""
-    if not actor.subject or case.get("applicant") != actor.subject:
-        raise NotFound("case", case.get("number"))
-    # a rating that somebody else enters for a citizen would be worthless
-    if not actor.speaks_for_applicant:
-        raise NotPermitted("rate")
-    if case["status"] != "closed":
-        raise CaseNotClosed(case["number"])
-    return RatedCase.from_view(case, UNKNOWN)
 
 
 def require_score(score: object) -> int:

@@ -19,8 +19,8 @@ from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
 from services.rating import default_ratings, diagnostics, nightly_jobs, queries
 from services.rating.base import rpc_in_transaction
-from services.rating.encounters import case_rating_commands, invitations
 from services.rating.encounters import commands as encounter_commands
+from services.rating.encounters import invitations
 from services.rating.encounters.service import EncounterEntrypoints
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import queries as ticket_queries
@@ -53,7 +53,6 @@ class RatingService(
 ):
     name = "rating"
 
-    rate_case = rpc_in_transaction(case_rating_commands.rate_case)
     get_work_counts = rpc_in_transaction(ticket_queries.count_work)
     get_rating = rpc_in_transaction(queries.get_rating)
     list_own_ratings = rpc_in_transaction(queries.list_own_ratings)

@@ -28,8 +28,8 @@ Month = Annotated[
 _SHAPES = ("RatingGiving", "EncounterRatingGiving")
 ClosingRatingGiving = Annotated[
     EncounterRatingGiving,
-    # `RatingGiving` allows nothing that `EncounterRatingGiving` does not allow. It is still listed, because clients
-    # that were generated from an earlier OpenAPI document use its name
+    # `RatingGiving` allows nothing that `EncounterRatingGiving` does not allow. It is listed because generated clients
+    # have a class of this name
     WithJsonSchema({"anyOf": [{"$ref": f"#/components/schemas/{name}"} for name in _SHAPES]}),
 ]
 
@@ -37,21 +37,16 @@ ClosingRatingGiving = Annotated[
 @router.post("/cases/{number:code}/rating", status_code=201, response_model=Rating | ClosingRating)
 async def rate_case(services: Services, actor: CasesActor, number: str, opinion: ClosingRatingGiving) -> Response:
     """Rate the closing of a case. It takes the same members as the rating of an encounter."""
-    if opinion.model_fields_set <= RatingGiving.model_fields.keys():
-        # clients written for release 0.1 send only these members, and expect the responses of that release
-        case = dict(await services.by(actor).call(cases.get_case, number))
-        if actor.is_company and case["joint"]:
-            case["joint_item"] = (await services.by(actor).call(cases.get_encounters, number))["joint_item"]
-        saved = await services.by(actor).call(rating.rate_case, case, opinion.score, opinion.comment)
-        return JSONResponse(saved, status_code=201)
     try:
         saved = await rate(services, actor, number, None, opinion)
     except NotFound as missing:
         if missing.args[:1] == ("encounter",):
             raise CaseNotClosed(number) from missing
         raise
-    # `rating` does not store the number and the time of an anonymous rating, but responses at this path have always had
-    # them
+    if opinion.model_fields_set <= RatingGiving.model_fields.keys():
+        # a client that sends the short shape reads the short shape
+        return JSONResponse({name: saved[name] for name in Rating.model_fields}, status_code=201, headers=NO_STORE)
+    # `rating` does not store the number and the time of an anonymous rating, but the response at this path has them
     known = {"number": number, "at": clock.now().isoformat().replace("+00:00", "Z")}
     return JSONResponse(known | saved, status_code=201, headers=NO_STORE)
 

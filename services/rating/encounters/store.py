@@ -16,7 +16,6 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from onehall.contracts.authorization import Target, is_applicant
 from onehall.contracts.encounters import CLOSING
-from services.rating.domain import RatedCase
 from services.rating.encounters.domain import Encounter, rating_id
 from services.rating.encounters.rating_content import RatingContent
 from services.rating.texts import tables
@@ -59,24 +58,6 @@ _SAVE = Prepared(
     """,  # noqa: S608 - the names are our own
 )
 _FORGET = text("DELETE FROM encounters WHERE number = :number AND sequence = :sequence AND NOT is_rated")
-# also saves the hall with the rating, because a rating that is changed later still counts where it was given
-_MARK_CLOSING = text(
-    f"""
-    WITH closing AS (
-        UPDATE encounters SET is_rated = true, responsible = :responsible
-        WHERE number = :number
-            AND sequence = (SELECT min(sequence) FROM encounters WHERE number = :number AND event = '{CLOSING}')
-        RETURNING number, sequence, hall
-    ), kept AS (
-        UPDATE ratings SET hall = closing.hall FROM closing WHERE ratings.number = closing.number
-    )
-    SELECT sequence, hall FROM closing
-    """  # noqa: S608 - the names are our own
-)
-_CLOSING = text(
-    "SELECT department, region, responsible, at FROM encounters"  # noqa: S608
-    f" WHERE number = :number AND event = '{CLOSING}' ORDER BY sequence LIMIT 1"
-)
 _SET_CONTENT: Final = (
     "score = :score, about = :about, served_by = :window, reasons = :reasons,"
     " comment = :comment, encrypted_comment = :encrypted_comment"
@@ -179,17 +160,6 @@ def claim(session: Session, encounter: Encounter, now: datetime) -> bool:
     """Mark a service encounter as rated. Return False if it was rated before. If two people try at the same time, the
     second one waits for the first."""
     return session.execute(_CLAIM, _values(encounter, now)).scalar_one_or_none() is not None
-
-
-def find_closing(session: Session, number: str) -> Row[Any] | None:
-    return session.execute(_CLOSING, {"number": number}).one_or_none()
-
-
-def mark_closing(session: Session, case: RatedCase) -> tuple[int | None, str | None]:
-    """Mark the closing of a case, the entry in which it was closed, as rated. Return the sequence of this entry and its
-    hall, or None for both if the event about it has not arrived yet."""
-    row = session.execute(_MARK_CLOSING, {"number": case.number, "responsible": case.responsible}).one_or_none()
-    return (None, None) if row is None else (row.sequence, row.hall)
 
 
 def add_rating(tx: Transaction, encounter: Encounter, content: RatingContent, channel: str, at: datetime) -> None:

@@ -7,7 +7,6 @@ import pytest
 
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import NotFound
-from services.rating.encounters.case_rating_commands import rate_case
 from services.rating.feedback_tickets import store
 from services.rating.feedback_tickets.queries import count_work
 from services.rating.messages.queries import get_message, get_message_owner, list_department_messages
@@ -22,16 +21,12 @@ def member():
     return Actor(f"company:{uuid.uuid4()}", "web", act="a")
 
 
-@pytest.mark.parametrize("route", ["encounter", "case"])
-def test_the_handler_of_a_bundle_reads_the_rating_of_a_part_and_what_follows(rating_database, member, route):
+def test_the_handler_of_a_bundle_reads_the_rating_of_a_part_and_what_follows(rating_database, member):
     call = Hall(rating_database).call
     part = Case(rating_database, applicant=member.subject, joint_item="shop")
     alone = Case(rating_database, applicant=member.subject)
     for case in (part, alone):
-        if route == "encounter":
-            case.rate(None, 1, member)
-        else:
-            call(member, rate_case, case.facts | {"status": "closed"}, 1, None)
+        case.rate(None, 1, member)
     handler = replace(member, mandate=Mandate(items=("shop",)))
     officer = Hall.officer_of("civil-affairs")
     assert list(call(handler, list_own_ratings, [part.number, alone.number])) == [part.number]

@@ -16,13 +16,14 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import CaseAlreadyRated
 from onehall.contracts.events import CaseClosed
-from services.rating.encounters import case_rating_commands, invitations
+from services.rating.encounters import invitations
 from services.rating.encounters.commands import save_encounter
 from services.rating.feedback_tickets.domain import RECTIFICATION, Ticket
 from services.rating.rating_record import Opinion
 from services.rating.statistics import counters
 from services.rating.statistics.counters import FACTS, SCORES
 from tests.harness.variants import long
+from tests.support.rating.encounters import rate_closing
 from tests.support.rating.nightly_jobs import COUNTED, NIGHT, pass_night
 from tests.support.rating.transactions import rating_transaction
 from tests.support.servers.old_schemas import stored_before
@@ -151,7 +152,7 @@ def test_counting_a_case_and_its_rating_is_idempotent(rating_database, departmen
         try:
             with rating_database.transaction() as session:
                 tx = rating_transaction(session, citizen, NOW)
-                case_rating_commands.rate_case(tx, case | {"status": "closed"}, score, None)
+                rate_closing(tx, case, score, None)
         except CaseAlreadyRated:
             assert score == 5
     found = counted("month", "item", "channel")
@@ -163,7 +164,7 @@ def test_counting_a_case_and_its_rating_is_idempotent(rating_database, departmen
 def test_a_rating_that_is_changed_elsewhere_counts_where_it_was_given(rating_database, department, counted):
     citizen, case = case_of(department)
     with rating_database.transaction() as session:
-        case_rating_commands.rate_case(rating_transaction(session, citizen, NOW), case | {"status": "closed"}, 3, None)
+        rate_closing(rating_transaction(session, citizen, NOW), case, 3, None)
     later = {"number": case["number"], "item": case["item"], "encounter": 9, "month": date(2026, 5, 1), "hall": "north"}
     with rating_database.transaction() as session:
         before, opinion = (opinion_of(department, score, **later) for score in (3, 5))

@@ -15,7 +15,6 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted, RatingStands
 from services.rating import queries
-from services.rating.encounters import case_rating_commands
 from services.rating.encounters import commands as encounter_commands
 from services.rating.rectifications.queries import get_rectification
 from tests.support.rating.encounters import HALL, MORNING, Case
@@ -54,16 +53,8 @@ def opinions(monkeypatch):
     def follow(tx, opinion, before=None):
         followed_up.append((opinion, before))
 
-    monkeypatch.setattr(case_rating_commands, "follow", follow)
     monkeypatch.setattr(encounter_commands, "follow", follow)
     return followed_up
-
-
-def rate_closing(case, score=5):
-    """Rate the closing of the case with the method that the API of the first release calls."""
-    with case.database.transaction() as session:
-        tx = rating_transaction(session, case.citizen, case.now)
-        return case_rating_commands.rate_case(tx, case.facts | {"status": "closed"}, score, None)
 
 
 def rated(case, actor=None):
@@ -110,12 +101,12 @@ def test_an_encounter_is_rated_once_whoever_tries(case):
                 case.rate(SUBMITTED, 1, is_by_code=is_by_code, is_anonymous=is_anonymous)
 
 
-def test_the_closing_has_one_rating_through_both_apis(rating_database):
+def test_the_closing_has_one_rating_with_or_without_its_sequence(rating_database):
     for first, second in (
-        (lambda case: rate_closing(case), lambda case: case.rate(CLOSED)),
-        (lambda case: case.rate(CLOSED), lambda case: rate_closing(case)),
-        (lambda case: case.rate(CLOSED, is_anonymous=True), lambda case: rate_closing(case)),
-        (lambda case: rate_closing(case), lambda case: case.rate(CLOSED, is_anonymous=True)),
+        (lambda case: case.rate(None), lambda case: case.rate(CLOSED)),
+        (lambda case: case.rate(CLOSED), lambda case: case.rate(None)),
+        (lambda case: case.rate(CLOSED, is_anonymous=True), lambda case: case.rate(None)),
+        (lambda case: case.rate(None), lambda case: case.rate(CLOSED, is_anonymous=True)),
     ):
         for heard in ("before", "between", "never"):
             case = Case(rating_database)
@@ -145,7 +136,7 @@ def test_one_of_concurrent_ratings_wins(case):
 
 def test_the_second_closing_of_a_reopened_case_is_an_encounter_of_its_own(case, events):
     case.events = (*case.events, "case.closed")
-    rate_closing(case)
+    case.rate(None)
     case.rate(5, 1)
     assert events(case) == [("", 1, "rating.given"), ("-5", 1, "encounter.rated")]
 
@@ -293,14 +284,11 @@ def test_each_encounter_is_counted_once_in_its_hall_whichever_comes_first(
     assert counted(case.facts["department"]) == {HALL: (3, 3), "": (2, 2)}
 
 
-def test_a_closing_that_is_rated_as_in_the_first_release_counts_in_its_hall(rating_database, counted):
+def test_a_closing_that_is_rated_and_changed_counts_in_its_hall(rating_database, counted):
     case = Case(rating_database, department=f"department-{uuid.uuid4()}")
     case.at_counter = {CLOSED}
     case.hear(CLOSED)
-    with rating_database.transaction() as session:
-        case_rating_commands.rate_case(
-            rating_transaction(session, case.citizen), case.facts | {"status": "closed"}, 4, None
-        )
+    case.rate(None, 4)
     pass_night(rating_database, MORNING + NIGHT)
     assert counted(case.facts["department"]) == {HALL: (1, 1)}
     case.change(CLOSED, 5)

@@ -12,7 +12,7 @@ from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.successors import Handover, HandoverHistory, HandoverPeriod, Successors
 from services.rating import queries as ratings
-from services.rating.encounters import anonymization, case_rating_commands, venues
+from services.rating.encounters import anonymization, venues
 from services.rating.encounters.queries import list_anonymous_ratings
 from services.rating.encounters.responsibility_backfill import fill_responsible
 from services.rating.feedback_tickets.queries import count_work
@@ -113,17 +113,13 @@ def test_an_open_rectification_moves_with_its_steps_and_a_settled_one_stays(city
 
 def test_the_history_of_handovers_dates_the_encounters_of_older_releases(city):
     merger = MORNING + timedelta(hours=1)
-    (earlier,) = serve(city.database, 1, entries=[CLOSING], department=city.former)
-    later, _ = serve(city.database, 2, entries=[CLOSING], department=city.former, now=merger)
+    serve(city.database, 1, entries=[CLOSING], department=city.former)
+    serve(city.database, 2, entries=[CLOSING], department=city.former, now=merger)
     city.hand_over(since=merger)
-    # the route of release 0.1 passes the case with the department that has it today
-    for case, score in ((earlier, 4), (later, 5)):
-        shown = case.facts | {"status": "closed", "department": city.successor}
-        city.call(case.citizen, case_rating_commands.rate_case, shown, score, None, now=merger)
     city.call(SYSTEM, fill_responsible, now=MORNING + NIGHT)
     with city.database.transaction() as session:
         count_served(rating_transaction(session, now=MORNING + NIGHT), "-infinity")
-    assert city.counts("served", "score_4", "score_5") == [(1, 1, 0), (2, 0, 1)]
+    assert city.counts("served") == [(1,), (2,)]
 
 
 def test_an_anonymous_rating_hides_only_among_those_whom_the_same_department_served(city):

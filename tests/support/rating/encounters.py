@@ -19,6 +19,13 @@ HALL = "civic-centre"
 SERIAL = count(1)
 
 
+def rate_closing(tx, facts, score=5, comment=None):
+    """Rate the closing of the case with these facts, which was closed on the web in its fourth entry."""
+    closing = {"sequence": 4, "event": "case.closed", "at": tx.now.isoformat(), "channel": "web", "hall": None}
+    shown = facts | {"is_by_code": False, "encounters": [closing]}
+    return commands.rate_encounter(tx, shown, None, {"score": score, "comment": comment}, Origin())
+
+
 class Case:
     """A case of a new applicant. It was filed at a counter."""
 

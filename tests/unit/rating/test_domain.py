@@ -2,8 +2,9 @@ import pytest
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Target
-from onehall.contracts.errors import CaseNotClosed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.rating import domain
+from services.rating.encounters.domain import require_encounter, require_rater
 
 ALICE = Actor(subject="alice", client="web")
 
@@ -17,36 +18,36 @@ def create_case(**fields):
         "region": "511602",
         "kind": "public-service",
         "applicant": "alice",
-        "status": "closed",
+        "is_by_code": False,
     } | fields
 
 
 def test_rated_case_has_the_fields_that_a_rating_stores():
-    assert domain.require_ratable(create_case(), ALICE) == domain.RatedCase(
-        "202603020000000018", "elderly-card", "civil-affairs", "511602", "public-service", "alice"
+    assert domain.RatedCase.from_view(create_case(), "ageing") == domain.RatedCase(
+        "202603020000000018", "elderly-card", "civil-affairs", "511602", "public-service", "alice", "ageing"
     )
 
 
 @pytest.mark.parametrize("actor", [Actor(subject="bob", client="web"), Actor(subject="", client="")])
 def test_only_the_applicant_rates(actor):
     with pytest.raises(NotFound):
-        domain.require_ratable(create_case(), actor)
+        require_rater(create_case(), actor)
 
 
 def test_nobody_rates_for_the_applicant():
     with pytest.raises(NotPermitted):
-        domain.require_ratable(create_case(), Actor("alice", "hall", "hall", act="clerk-1"))
+        require_rater(create_case(), Actor("alice", "hall", "hall", act="clerk-1"))
 
 
 def test_a_case_without_an_applicant_is_nobodys():
     with pytest.raises(NotFound):
-        domain.require_ratable(create_case(applicant=""), Actor(subject="", client=""))
+        require_rater(create_case(applicant=""), Actor(subject="", client=""))
 
 
-@pytest.mark.parametrize("status", ["submitted", "accepted", "correction_requested", "withdrawn"])
-def test_only_a_closed_case_is_rated(status):
-    with pytest.raises(CaseNotClosed):
-        domain.require_ratable(create_case(status=status), ALICE)
+def test_only_a_closed_case_has_a_closing_to_rate():
+    submitted = {"sequence": 1, "event": "case.submitted", "at": "2026-03-02T01:30Z", "channel": "web", "hall": None}
+    with pytest.raises(NotFound):
+        require_encounter(create_case(encounters=[submitted]), None)
 
 
 @pytest.mark.parametrize("score", [1, 2, 3, 4, 5])

@@ -180,11 +180,13 @@ def test_etag_modified_by_a_proxy_still_names_its_version(tag: str, versions: li
 
 
 def test_a_rating_shows_the_service_the_case_as_its_actor_sees_it() -> None:
-    rpc = FakeRpc({"cases.get_case": CASE, "rating.rate_case": RATING, "rating.get_rating": RATING})
+    rpc = FakeRpc({"cases.get_case": CASE, "rating.get_rating": RATING})
+    rpc.answers |= {"cases.get_encounters": CASE, "rating.rate_encounter": RATING | {"is_anonymous": False}}
     client = make_gateway_client(rpc)
     given = client.post("/api/v1/cases/OH-1/rating", json={"score": 5}, headers=bearer())
     assert (given.status_code, given.json()) == (201, RATING)
-    assert rpc.of("rating.rate_case") == [(CASE, 5, None)]
+    ((shown, sequence, opinion),) = rpc.of("rating.rate_encounter")
+    assert (shown, sequence, opinion["score"]) == (CASE, None, 5)
     assert client.get("/api/v1/cases/OH-1/rating", headers=bearer()).json() == RATING
 
 

@@ -75,7 +75,7 @@ IDEMPOTENT = [
 ]
 NOT_IDEMPOTENT = [
     ("cases.act_on_case", ("OH-1", "accept")),
-    ("rating.rate_case", ({}, 5, None)),
+    ("rating.rate_encounter", ({}, None, {"score": 5})),
     ("identity.sign_in", ("a", "b", "web")),
     ("identity.answer_protocol", ("token", "POST", "", {}, "")),
 ]
