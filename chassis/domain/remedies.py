@@ -29,9 +29,9 @@ class Remedy(TypedDict, total=False):
     review_first: bool
     """a suit is only possible after a review"""
     names_silence: bool
-    """the document also says what to do if the reviewer stays silent. Those of release 0.9 do not"""
+    """the document also says what to do if the reviewer stays silent"""
     withholding: str
-    """in a request for government information, the officer's choice (`withholding.Withholding`), or `unknown`"""
+    """in a request for government information, what the officer has withheld and why, or `unknown`"""
 
 
 @dataclass(frozen=True, slots=True)

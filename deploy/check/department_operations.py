@@ -61,10 +61,6 @@ NAMES: Final = {
 The operations' own names are clear only within the module of the API where they are defined.
 """
 
-WITH_IDEMPOTENCY_KEY: Final = frozenset({"submit_case", "add_case_note", "ask_applicant", "answer_case_question"})
-"""Operations that get an idempotency key if their caller gives none, so that the request can be retried. A platform of
-release 0.4 or older knows no keys for other operations, and would do them twice."""
-
 _HEAD: Final = f'''"""The API's operations for departments' clients, and the types of their requests and responses.
 
 `{COMMAND}` writes this module from the API's description.
@@ -235,8 +231,10 @@ class Method:
     def _value(self, name: str) -> str:
         if name == "limit":
             return str(MAX_LIMIT)
-        needs_key = name == "idempotency-key" and self._operation["operationId"] in WITH_IDEMPOTENCY_KEY
-        return f"{_argument(name)} or str(uuid4())" if needs_key else _argument(name)
+        if name == "idempotency-key":
+            # with a key, the request can be retried
+            return f"{_argument(name)} or str(uuid4())"
+        return _argument(name)
 
     @staticmethod
     def _schema_of(content: dict[str, Any] | None) -> dict[str, Any]:

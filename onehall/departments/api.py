@@ -1207,6 +1207,23 @@ class Checked(TypedDict):
     has_unread_uploads: bool
 
 
+class Remedy(TypedDict):
+    """Where a decision can be challenged, as it was known at the decision."""
+
+    authority: NotRequired[dict[str, str] | None]
+    """the reviewing authority, if the city has entered it"""
+    address: NotRequired[dict[str, str] | None]
+    url: NotRequired[str | None]
+    phone: NotRequired[str | None]
+    """of the deciding office, if the authority is unknown"""
+    review_first: NotRequired[bool | None]
+    """a suit is only possible after a review"""
+    names_silence: NotRequired[bool | None]
+    """the document also says what to do if the reviewer stays silent"""
+    withholding: NotRequired[str | None]
+    """in a request for government information, what the officer has withheld and why, or `unknown`"""
+
+
 class AnnexColumn(TypedDict):
     name: str
     title: LanguageText
@@ -1304,11 +1321,13 @@ class ResultDetails(TypedDict):
     is_automatic: NotRequired[bool]
     """whether it was approved automatically, by no person"""
     checked: NotRequired[Checked | None]
-    """of an automatic approval; null up to release 0.6"""
+    """of an automatic approval; null if not recorded"""
     code: str
     """the verification code. Anybody who has it can verify the document. Empty if the code can no longer be read"""
     reason: NotRequired[str | None]
     """the reason for the decision"""
+    remedy: NotRequired[Remedy | None]
+    """left out if the document names none"""
     annex: NotRequired[list[AnnexTable]]
     """the rows that the document prints in its annex"""
     seal: ResultSeal | None
@@ -1944,7 +1963,7 @@ class Api(Caller):
             "POST",
             f"/cases/{_part(number)}/actions",
             body,
-            headers={"if-match": if_match, "idempotency-key": idempotency_key},
+            headers={"if-match": if_match, "idempotency-key": idempotency_key or str(uuid4())},
         )
 
     def list_case_notes(self, number: str, *, purpose: str | None = None) -> CaseNotes:
@@ -2074,7 +2093,7 @@ class Api(Caller):
             "POST",
             f"/cases/{_part(number)}/result/revocation",
             body,
-            headers={"if-match": if_match, "idempotency-key": idempotency_key},
+            headers={"if-match": if_match, "idempotency-key": idempotency_key or str(uuid4())},
         )
 
     def list_case_documents(self, number: str, *, purpose: str | None = None) -> Documents:
@@ -2100,7 +2119,7 @@ class Api(Caller):
             name,
             content,
             query={"document": document},
-            headers={"idempotency-key": idempotency_key},
+            headers={"idempotency-key": idempotency_key or str(uuid4())},
             fields={"official_id": official_id, "official_name": official_name},
         )
 

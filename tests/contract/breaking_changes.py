@@ -132,9 +132,6 @@ def _narrower(old: Schema, new: Schema) -> Iterator[str]:
     """Yield the limits of a value that have become stricter. The limits of its members are not compared here."""
     yield from (f"{name} has risen" for name in _LOWER_BOUNDS if new.get(name, 0) > old.get(name, 0))
     yield from (f"{name} has fallen" for name in _UPPER_BOUNDS if new.get(name, inf) < old.get(name, inf))
-    if "pattern" in old and new.get("pattern", "").startswith(f"{old['pattern']}|"):
-        # a further alternative only accepts more
-        new = new | {"pattern": old["pattern"]}
     yield from (f"{name} is {new[name]!r} now" for name in _EXACT if name in new and new[name] != old.get(name))
     if "enum" in new and (gone := set(map(str, old.get("enum", ["anything"]))) - set(map(str, new["enum"]))):
         yield f"it no longer takes {sorted(gone)}"

@@ -40,8 +40,10 @@ BOUNDS = {"ge": "minimum", "le": "maximum"}
 """The names of limits in the descriptions of the first release, with the names that the same limits have now."""
 
 STILL_NULL = "GET /api/v1/verify/{code} 200/end_reason: it gives {'type': 'string'}"
-"""The only difference that breaks no client. Before 0.4 the member was described as null and nothing else, which the
+"""A difference that breaks no client. Before 0.4 the member was described as null and nothing else, which the
 usual generators of clients cannot read. The value in the response is still null."""
+ONE_TICKET_PATTERN = "PUT /api/v1/halls/{hall}/tickets/{key} body/number: pattern is '^[A-Z]{0,3}[0-9]{1,5}$' now"
+"""Nor does this one: the pattern still matches what its dropped alternative, `^[A-Z][0-9]{3}$`, did."""
 DESCRIBED_AS_NULL = ("0.1/openapi", "0.2/openapi", "0.3/openapi")
 REMOVED_NAMES = {
     "departments.sample": {"ALL_WARNINGS", "APPROVALS"},
@@ -73,9 +75,13 @@ def openapi():
 
 @pytest.mark.parametrize("release", list_released("openapi"))
 def test_the_api_has_no_breaking_change(openapi, release):
-    assert list(Comparison(released(release), openapi).operations()) == (
-        [STILL_NULL] if release in DESCRIBED_AS_NULL else []
-    )
+    before = released(release)
+    expected = []
+    if release in DESCRIBED_AS_NULL:
+        expected.append(STILL_NULL)
+    if "/api/v1/halls/{hall}/tickets/{key}" in before["paths"]:
+        expected.append(ONE_TICKET_PATTERN)
+    assert list(Comparison(before, openapi).operations()) == expected
 
 
 @pytest.mark.parametrize("release", list_released("openapi"))

@@ -21,8 +21,7 @@ router = make_router("halls", "/halls")
 
 Machine = Annotated[Actor, Security(get_actor, scopes=[TICKETS_SCOPE])]
 _KEY = r"^[A-Za-z0-9_-]{1,64}$"
-# The pattern of 0.5 comes first, so that the compatibility test can see that it still holds.
-_NUMBER = "^[A-Z][0-9]{3}$|^[A-Z]{0,3}[0-9]{1,5}$"
+_NUMBER = "^[A-Z]{0,3}[0-9]{1,5}$"
 _LABEL = "what the counter's sign says, such as `A3`, if it is not just its number"
 
 

@@ -7,6 +7,7 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
+from chassis.domain import remedies
 from chassis.domain.responses import LanguageText, licences
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.item_schemas import HallContact
@@ -97,7 +98,7 @@ class Certificate(_Result):
         default=False, description="of an answer: a clerk must check that the visitor is entitled to it"
     )
     is_automatic: bool = Field(default=False, description="whether it was approved automatically, by no person")
-    checked: Checked | None = Field(default=None, description="of an automatic approval; null up to release 0.6")
+    checked: Checked | None = Field(default=None, description="of an automatic approval; null if not recorded")
     code: str = Field(
         description="the verification code. Anybody who has it can verify the document. Empty if the code can no longer"
         " be read"
@@ -159,7 +160,13 @@ class AnnexTable(BaseModel):
     is_statement: bool = Field(default=False, description="only the applicant has stated its rows")
 
 
+@describes(remedies.Remedy, optional=remedies.Remedy.__optional_keys__)
+class Remedy(BaseModel):
+    """Where a decision can be challenged, as it was known at the decision."""
+
+
 class ResultDetails(Certificate):
+    remedy: Remedy | None = Field(default=None, description="left out if the document names none")
     annex: list[AnnexTable] = Field(default_factory=list, description="the rows that the document prints in its annex")
     seal: ResultSeal | None = Field(
         description="the electronic seal of the issuer; null if there is no seal service, or the result has ended"

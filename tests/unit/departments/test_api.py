@@ -110,8 +110,15 @@ def test_get_is_retried_with_backoff(platform: Platform, api: Api, pauses: list[
 def test_non_idempotent_request_is_not_retried(platform: Platform, api: Api, pauses: list[float], failure: Any) -> None:
     platform.answers = [failure]
     with pytest.raises(ApiUnreachable) as lost:
-        api.act_on_case("1", {"action": "accept"})
+        api.request("POST", "/cases/1/actions", {"action": "accept"})
     assert (lost.value.may_be_done, pauses) == (True, [])
+
+
+def test_action_is_retried_with_the_same_idempotency_key(platform: Platform, api: Api, pauses: list[float]) -> None:
+    platform.answers = [LOST, UNAVAILABLE, CASE]
+    api.act_on_case("1", {"action": "accept"})
+    assert len({headers["idempotency-key"] for _, _, headers, _ in platform.asked}) == 1
+    assert len(pauses) == 2
 
 
 def test_filing_is_retried_with_the_same_idempotency_key(platform: Platform, api: Api, pauses: list[float]) -> None:
