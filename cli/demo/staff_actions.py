@@ -33,13 +33,15 @@ def approve(officer: httpx2.Client, number: str, note: str | None = None) -> Non
     response.raise_for_status()
 
 
-def hand_in_photo(applicant: httpx2.Client, number: str) -> None:
+def hand_in_photo(applicant: httpx2.Client, number: str, idempotency_key: str | None = None) -> None:
     # Pillow would slow down every sign-in
     from gateway.printing import fonts, specimens
 
     fonts.wait_for_fonts()
     photo = {"file": ("photo.jpg", specimens.draw_portrait(), "image/jpeg")}
-    applicant.post(f"/api/v1/cases/{number}/documents", params={"document": "photo"}, files=photo).raise_for_status()
+    headers = {"Idempotency-Key": idempotency_key} if idempotency_key else {}
+    url = f"/api/v1/cases/{number}/documents"
+    applicant.post(url, params={"document": "photo"}, files=photo, headers=headers).raise_for_status()
 
 
 def _list_errors(response: httpx2.Response) -> list[dict[str, Any]]:

@@ -77,8 +77,11 @@ class Load:
             except httpx2.HTTPStatusError as error:
                 # the upload of a photo has failed, or another request that prepares an approval
                 self.statuses[error.response.status_code] += 1
+                assert error.response.status_code != httpx2.codes.UNPROCESSABLE_CONTENT, error.response.text
                 return None
             self.statuses[response.status_code] += 1
+            # no retry would change this
+            assert response.status_code != httpx2.codes.UNPROCESSABLE_CONTENT, response.text
             # done by an earlier attempt whose response was lost
             return response if response.is_success or response.status_code == httpx2.codes.CONFLICT else None
 

@@ -12,6 +12,7 @@ from tests.support.factories.id_numbers import new_credit_code
 
 DECISIONS = ("approve", "refuse", "not_accept", "accept_and_approve", "accept_and_refuse")
 ANY_VERSION = {"If-Match": "*"}
+_NEVER_CHANGED = ("seen", "granted", "result", "newer")
 
 Members = dict[str, Any]
 
@@ -40,7 +41,7 @@ def complete_action(
     number: str, members: Members, send: Callable[[Members], httpx2.Response], read: Callable[[str], Any]
 ) -> httpx2.Response:
     """Repeat an action with what its 422 names: originals, required values and warnings. What the test itself has said
-    in `seen`, `granted` or `result` stays as it is."""
+    in `seen`, `granted`, `result` or `newer` stays as it is."""
     given = members
     while True:
         response = send(members)
@@ -51,9 +52,12 @@ def complete_action(
             added = {"seen": originals} | added
         if fields := _list_named(response, "/granted/"):
             added["granted"] = _find_examples(read, number, fields)
+        if _list_named(response, "/newer"):
+            # concurrent officers may approve a person's later application first
+            added["newer"] = "keep"
         if _list_named(response, "/result"):
             added["result"] = _fill_in_draft(read(f"/cases/{number}/result/draft"))
-        completed = members | added | {name: given[name] for name in ("seen", "granted", "result") if name in given}
+        completed = members | added | {name: given[name] for name in _NEVER_CHANGED if name in given}
         if completed == members:
             return response
         members = completed

@@ -117,7 +117,8 @@ class People:
         approval needs a photo, the applicant hands it in."""
         response = act_and_confirm(self.sign_in(username), number, action, **more)
         if action.endswith("approve") and lacks_photo(response):
-            hand_in_photo(self.sign_in(self._applicants.get(number, "citizen")), number)
+            # with the key, a retry replaces an upload that a fault has interrupted
+            hand_in_photo(self.sign_in(self._applicants.get(number, "citizen")), number, f"photo-{number}")
             response = act_and_confirm(self.sign_in(username), number, action, **more)
         return response
 
