@@ -32,7 +32,6 @@ accounts = Table(
     Column("username", Text, nullable=False, unique=True),  # in the spelling of `normalize_username`
     Column("password_hash", Text),  # null if nobody can sign in: the account of a ward
     Column("name", Text, nullable=False),
-    Column("email", Text),  # plaintext of older accounts, until encrypted in `identifiers`
     Column("locale", Text, nullable=False),
     Column("roles", Words, nullable=False),
     Column("paused_roles", Words, nullable=False, server_default="{}"),  # see `Account.paused_roles`
@@ -64,7 +63,6 @@ Index(
     accounts.c.closed_at,
     postgresql_where=text("closed_at IS NOT NULL AND erased_at IS NULL AND joined_to IS NULL"),
 )
-Index("accounts_plain_email", accounts.c.subject, postgresql_where=accounts.c.email.is_not(None))
 
 clients = Table(
     "clients",

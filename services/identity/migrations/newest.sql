@@ -120,7 +120,6 @@ CREATE TABLE accounts (
     username text NOT NULL,
     password_hash text,
     name text NOT NULL,
-    email text,
     locale text NOT NULL,
     roles text[] NOT NULL,
     department text,
@@ -919,7 +918,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0066');
+INSERT INTO alembic_version VALUES ('0067');
 
 INSERT INTO history VALUES (0);
 
@@ -1209,8 +1208,6 @@ CREATE INDEX access_log_unsealed ON access_log USING btree (at, id) WHERE (hash 
 CREATE INDEX accounts_joined ON accounts USING btree (joined_to) WHERE (joined_to IS NOT NULL);
 
 CREATE INDEX accounts_of_staff ON accounts USING btree (username) WHERE ((roles <> '{}'::text[]) OR (disabled_at IS NOT NULL));
-
-CREATE INDEX accounts_plain_email ON accounts USING btree (subject) WHERE (email IS NOT NULL);
 
 CREATE INDEX accounts_to_erase ON accounts USING btree (closed_at) WHERE ((closed_at IS NOT NULL) AND (erased_at IS NULL) AND (joined_to IS NULL));
 

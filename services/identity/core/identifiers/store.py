@@ -37,13 +37,7 @@ _LIST_CONFIRMED = select(_ROW.kind, _ROW.confirmed_at).where(
     _ROW.subject == bindparam("of"), _ROW.confirmed_at.is_not(None)
 )
 _GET_CONFIRMED = _LIST.where(_ROW.kind == bindparam("this"), _ROW.confirmed_at.is_not(None))
-_GET_ADDRESS = text(
-    """
-    SELECT account.subject, account.email AS plain_mail, known.kind, known.sealed, known.key_id, known.confirmed_at
-    FROM accounts AS account LEFT JOIN identifiers AS known ON known.subject = account.subject AND known.kind = :this
-    WHERE account.subject = :of
-    """
-)
+_GET_ADDRESS = _LIST.add_columns(_ROW.confirmed_at).where(_ROW.kind == bindparam("this"))
 # lock the rows always in the same order, so that two calls cannot deadlock
 _MARK_UNREACHABLE = text(
     """
@@ -163,12 +157,7 @@ def find_holders(session: Session, vault: Vault, values: Collection[tuple[str, s
 def decrypt_particulars(session: Session, vault: Vault, subject: str) -> Particulars:
     """Return all identifiers of one person, decrypted."""
     rows = session.execute(_LIST, {"of": subject}).all()
-    decrypted = {row.kind: decrypt_row(vault, row) for row in rows}
-    return (
-        Particulars(**decrypted)
-        if EMAIL in decrypted
-        else Particulars(**decrypted, email=_get_plain_mail(session, subject))
-    )
+    return Particulars(**{row.kind: decrypt_row(vault, row) for row in rows})
 
 
 def list_confirmed(session: Session, subject: str) -> dict[str, datetime]:
@@ -203,16 +192,8 @@ def get_address(session: Session, vault: Vault, subject: str, kind: str) -> Addr
     found = session.execute(_GET_ADDRESS, {"of": subject, "this": kind}).first()
     if found is None:
         return None
-    value = decrypt_row(vault, found) if found.kind is not None else None
-    value = value or (found.plain_mail if kind == EMAIL else None)
+    value = decrypt_row(vault, found)
     return Address(value, found.confirmed_at is not None) if value else None
-
-
-def remove_address(session: Session, subject: str, kind: str) -> None:
-    """Remove the person's phone number or email address."""
-    remove_identifier(session, subject, kind)
-    if kind == EMAIL:
-        session.execute(_account_of(subject).values(email=None))
 
 
 def remove_identifier(session: Session, subject: str, kind: str) -> None:
@@ -227,7 +208,6 @@ def mark_unreachable(session: Session, bounces: Collection[tuple[str, datetime]]
 
 def remove(session: Session, subject: str) -> None:
     session.execute(delete(identifiers).where(identifiers.c.subject == subject))
-    session.execute(_account_of(subject).values(email=None))
 
 
 def reencrypt(
@@ -261,18 +241,6 @@ def reencrypt(
     replace_indexes(session, indexes)
     done = sum(value is not None for _, value in decrypted)
     return done, len(rows) - done, tuple(rows[-1]._mapping[column] for column in key) if rows else None
-
-
-def encrypt_plain_emails(session: Session, vault: Vault, limit: int) -> int:
-    """Encrypt a batch of email addresses that builds before release 0.1 stored as plaintext, and return how many there
-    were."""
-    account = identity_tables.accounts.c
-    plain = select(account.subject, account.email).where(account.email.is_not(None)).limit(limit)
-    rows = session.execute(plain.with_for_update(skip_locked=True)).all()
-    for found in rows:
-        save(session, vault, found.subject, Particulars(email=found.email))
-        session.execute(_account_of(found.subject).values(email=None))
-    return len(rows)
 
 
 def raise_level(session: Session, subject: str, level: int, method: str, by: str | None, now: datetime) -> bool:
@@ -330,10 +298,3 @@ def try_to_decrypt(vault: Vault, row: Any) -> str | None:
 
 def _account_of(subject: str) -> Any:
     return update(identity_tables.accounts).where(identity_tables.accounts.c.subject == subject)
-
-
-def _get_plain_mail(session: Session, subject: str) -> str | None:
-    """Return the email address that builds before release 0.1 stored as plaintext in the table of accounts.
-    `encrypt_plain_emails` encrypts these addresses and moves them to the table of identifiers."""
-    account = identity_tables.accounts.c
-    return session.execute(select(account.email).where(account.subject == subject)).scalar()

@@ -134,7 +134,7 @@ def end_leftovers(
 
 def _remove_address(tx: Transaction, subject: str, kind: str, *, notifies: bool) -> None:
     previous = notice_store.get_identifier(tx.session, subject, kind)
-    persons.remove_address(tx.session, subject, kind)
+    persons.remove_identifier(tx.session, subject, kind)
     factor_store.remove_code_factor(tx.session, subject, CHANNEL_OF[kind])
     if notifies:
         notify_change(tx, subject, _CHANGES[kind], previous=previous)

@@ -44,7 +44,6 @@ def erase(tx: Transaction, subject: str) -> None:
         "username": f"closed {secrets.token_hex(16)}",
         "password_hash": password_hashing.DUMMY_HASH,
         "name": "",
-        "email": None,
         "roles": (),
         "department": None,
         "region": None,

@@ -23,7 +23,7 @@ _REACHED_BY = ("email", "phone", "locale", "push", "wechat")
 _FIND = Prepared(
     "contacts",
     """
-    SELECT account.subject, account.locale, account.name, account.email AS plain_mail,
+    SELECT account.subject, account.locale, account.name,
         CASE WHEN account.disabled_at IS NULL THEN account.roles ELSE '{}' END AS roles, account.department,
         account.paused_roles, known.kind, known.sealed, known.key_id,
         EXISTS (SELECT FROM postal_addresses WHERE subject = account.subject)
@@ -75,7 +75,7 @@ def _contacts_of(tx: Transaction, subjects: list[str]) -> tuple[dict[str, dict[s
     pushes, chats = addresses_of(tx, {row.subject for row in rows if row.has_endpoints})
     found = {
         row.subject: {
-            "email": row.plain_mail or "",
+            "email": "",
             "phone": "",
             "locale": row.locale,
             "name": row.name,

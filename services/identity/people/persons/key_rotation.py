@@ -26,8 +26,6 @@ def reencrypt(database: Database, vault: Vault) -> tuple[int, int]:
     processes can read values of both keys. A process that still has the old key may save a value while this runs. Then
     the next run finds it.
     """
-    while _encrypt_plain_emails(database, vault):
-        pass
     done = failed = 0
     for table in (identifiers, security_notice_addresses, invited_identifiers):
         after: tuple[Any, ...] | None = None
@@ -44,8 +42,3 @@ def reencrypt(database: Database, vault: Vault) -> tuple[int, int]:
 def _replace_indexes(session: Session, indexes: Mapping[bytes, bytes]) -> None:
     mandate_requests.replace_indexes(session, indexes)
     companies.replace_indexes(session, indexes)
-
-
-def _encrypt_plain_emails(database: Database, vault: Vault) -> int:
-    with database.transaction() as session:
-        return store.encrypt_plain_emails(session, vault, _BATCH_SIZE)

@@ -11,7 +11,6 @@ from chassis.runtime.timer import timer
 from onehall.contracts.actors import SYSTEM, Actor
 from services.identity.authentication.upstreams import verifying_logins
 from services.identity.core.base import IdentityBase, rpc_in_transaction, rpc_with_call
-from services.identity.core.identifiers import store as persons
 from services.identity.core.rate_limits import limiter
 from services.identity.core.rate_limits.domain import PASSWORD_AGAIN
 from services.identity.people.access_disputes.queries import list_own
@@ -38,9 +37,6 @@ from services.identity.people.persons import (
 )
 from services.identity.people.persons.company_registry_client import company_registry
 from services.identity.people.persons.encrypted_registry_requests import RegistryAccess, RoundTrip
-
-_PLAIN_EMAIL_BATCH = 500
-"""How many email addresses that builds before release 0.1 stored as plaintext are encrypted at a time."""
 
 
 class PersonEntrypoints(IdentityBase):
@@ -127,10 +123,3 @@ class PersonEntrypoints(IdentityBase):
     get_contacts = rpc_in_transaction(contacts.get_contacts)
     find_sender = rpc_in_transaction(sender_lookup.find_sender)
     mark_unreachable = rpc_in_transaction(email_bounces.mark_unreachable)
-
-    @timer(interval=60)
-    def seal_plain_mails(self) -> None:
-        """Encrypt email addresses that builds before release 0.1 stored as plaintext. When none are left, this takes
-        almost no time."""
-        with self._transaction() as tx:
-            persons.encrypt_plain_emails(tx.session, tx.keys.vault, _PLAIN_EMAIL_BATCH)

@@ -11,10 +11,8 @@ import pytest
 from sqlalchemy import func, select, text, update
 
 from chassis.db.database import Database
-from services.identity.core import tables as identity_tables
 from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import EMAIL, ID_NUMBER, PHONE, Particulars
-from services.identity.core.identifiers.store import Address
 from services.identity.core.identifiers.tables import identifiers
 from services.identity.core.identifiers.vault import Vault
 from services.identity.people.persons import key_rotation
@@ -145,22 +143,6 @@ def test_reencryption_runs_in_batches_and_skips_what_it_cannot_decrypt(driver, m
     key_rotation.reencrypt(driver.database, Vault(COOKIE_KEY, NEW_KEY))
     with driver.database.transaction() as session:
         store.remove(session, stranger.subject)
-
-
-def test_legacy_plaintext_emails_are_readable_and_get_encrypted(driver):
-    account = driver.register()
-    with driver.database.transaction() as session:
-        store.remove(session, account.subject)
-        this = identity_tables.accounts.c.subject == account.subject
-        session.execute(update(identity_tables.accounts).where(this).values(email="old@example.org"))
-    assert decrypted(driver, account).email == "old@example.org"
-    with driver.database.transaction() as session:
-        assert store.get_address(session, driver.vault, account.subject, EMAIL) == Address("old@example.org", False)
-        assert store.encrypt_plain_emails(session, driver.vault, 10) == 1
-        assert store.encrypt_plain_emails(session, driver.vault, 10) == 0
-        plain = session.execute(select(identity_tables.accounts.c.email).where(this)).scalar()
-    assert plain is None
-    assert decrypted(driver, account).email == "old@example.org"
 
 
 def test_a_ciphertext_copied_to_another_account_does_not_decrypt(driver):
