@@ -266,9 +266,26 @@ def create_inbox(op: Operations) -> None:
 
 
 def add_event_to_inbox_cursor(op: Operations) -> None:
-    """Let a cursor name the event that has moved it. The id has its own sequence, because release 0.7 moves a cursor
-    without changing the id."""
+    """Let a cursor name the event that has moved it."""
     op.execute("ALTER TABLE inbox_cursor ADD COLUMN event_id text, ADD COLUMN event_sequence bigint")
+
+
+def drop_event_sequence(op: Operations) -> None:
+    """Forget the ids that belong to an earlier event than their cursor. The others need no sequence of their own."""
+    op.execute("UPDATE inbox_cursor SET event_id = NULL WHERE event_sequence <> sequence")
+    op.execute("ALTER TABLE inbox_cursor DROP COLUMN event_sequence")
+
+
+def restore_event_sequence(op: Operations) -> None:
+    op.execute("ALTER TABLE inbox_cursor ADD COLUMN event_sequence bigint")
+
+
+def delete_outdated_dead_letters(op: Operations) -> None:
+    """Delete the relay's marks with dead letters that a later mark without any has overtaken."""
+    op.execute(
+        "DELETE FROM queue_dead_letters AS dead USING queue_positions AS known"
+        " WHERE dead.queue = known.queue AND dead.handled < known.handled"
+    )
 
 
 def create_inbox_conflicts(op: Operations) -> None:

@@ -7,7 +7,7 @@ table until the event before it was handled.
 
 The cursor also has the id of its event. Another event with the same sequence is a conflict: the publisher's database
 has lost commits, and has given the sequence again. Below the cursor, such an event looks like a duplicate.
-Conflicts are kept for `onehall doctor` until an operator clears them.
+A cursor without an id sees no conflict. Conflicts are kept for `onehall doctor` until an operator clears them.
 """
 
 from __future__ import annotations
@@ -43,19 +43,18 @@ class Receipt:
 
 _BEGIN = Prepared(
     "begin_subject",
-    "INSERT INTO inbox_cursor (source, subject, sequence, event_id, event_sequence)"
-    " VALUES (:source, :subject, :sequence, :id, :sequence) ON CONFLICT DO NOTHING RETURNING sequence",
+    "INSERT INTO inbox_cursor (source, subject, sequence, event_id)"
+    " VALUES (:source, :subject, :sequence, :id) ON CONFLICT DO NOTHING RETURNING sequence",
 )
 # DO UPDATE and not DO NOTHING, because it locks the row and returns it, whether it existed or not
 _LOCK = text(
     "INSERT INTO inbox_cursor AS cursor (source, subject, sequence) VALUES (:source, :subject, 0)"
     " ON CONFLICT (source, subject) DO UPDATE SET sequence = cursor.sequence"
-    # release 0.7 moves a cursor without its id, and such rows outlast the upgrade
-    " RETURNING sequence, CASE WHEN event_sequence = sequence THEN event_id END AS event_id"
+    " RETURNING sequence, event_id"
 )
 # whoever parked the successor had the lock of the cursor before us, so this statement sees the parked row
 _ADVANCE = text(
-    "UPDATE inbox_cursor SET sequence = :sequence, event_id = :id, event_sequence = :sequence"
+    "UPDATE inbox_cursor SET sequence = :sequence, event_id = :id"
     " WHERE source = :source AND subject = :subject"
     " RETURNING (SELECT body FROM inbox_parked"
     " WHERE source = :source AND subject = :subject AND sequence = :sequence + 1)"

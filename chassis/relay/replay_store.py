@@ -72,17 +72,12 @@ _LOWER_MARK = """
 WITH dead AS (UPDATE queue_dead_letters SET handled = %(position)s, except_last = 0 WHERE queue = %(queue)s)
 UPDATE queue_positions SET handled = %(position)s, except_last = 0 WHERE queue = %(queue)s
 """
-# releases up to 0.3 did not write the second table. They saved a mark only while there were no dead letters, so the
-# further mark is right
+# a queue has a row in the second table only while it has dead letters, and that mark is the newer one
 _QUEUE_STATES = """
-SELECT queue, position, CASE WHEN dead.handled >= known.handled
-    THEN ARRAY[dead.handled, dead.except_last] ELSE ARRAY[known.handled, known.except_last] END
+SELECT queue, position, coalesce(dead.handled, known.handled), coalesce(dead.except_last, known.except_last)
 FROM queue_positions AS known LEFT JOIN queue_dead_letters AS dead USING (queue)
 """
-_LOST_DEAD = """
-SELECT unnest(positions) FROM queue_dead_letters AS dead JOIN queue_positions AS known USING (queue)
-WHERE queue = %s AND are_lost AND dead.handled >= known.handled ORDER BY 1
-"""
+_LOST_DEAD = "SELECT unnest(positions) FROM queue_dead_letters WHERE queue = %s AND are_lost ORDER BY 1"
 _WITH_LATER = """
 SELECT DISTINCT later.position FROM unnest(%s::bigint[]) AS dead (position)
 JOIN outbox AS event USING (position)
@@ -272,7 +267,7 @@ class ReplayStore:
         self._cursor.execute("UPDATE subscriptions SET removed_at = now() WHERE id = %s", (subscription,))
 
     def queue_states(self) -> dict[str, QueueState]:
-        return {queue: QueueState(Watermark(*mark), position) for queue, position, mark in self._rows(_QUEUE_STATES)}
+        return {queue: QueueState(Watermark(*mark), position) for queue, position, *mark in self._rows(_QUEUE_STATES)}
 
     def is_registered(self, queue: str) -> bool:
         return bool(self._rows("SELECT FROM queue_positions WHERE queue = %s", queue))

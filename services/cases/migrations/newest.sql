@@ -1044,8 +1044,7 @@ CREATE TABLE inbox_cursor (
     source text NOT NULL,
     subject text NOT NULL,
     sequence bigint NOT NULL,
-    event_id text,
-    event_sequence bigint
+    event_id text
 );
 
 CREATE TABLE inbox_parked (
@@ -1784,7 +1783,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0170');
+INSERT INTO alembic_version VALUES ('0171');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

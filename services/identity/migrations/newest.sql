@@ -423,8 +423,7 @@ CREATE TABLE inbox_cursor (
     source text NOT NULL,
     subject text NOT NULL,
     sequence bigint NOT NULL,
-    event_id text,
-    event_sequence bigint
+    event_id text
 );
 
 CREATE TABLE inbox_parked (
@@ -918,7 +917,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0067');
+INSERT INTO alembic_version VALUES ('0068');
 
 INSERT INTO history VALUES (0);
 

@@ -166,8 +166,7 @@ CREATE TABLE inbox_cursor (
     source text NOT NULL,
     subject text NOT NULL,
     sequence bigint NOT NULL,
-    event_id text,
-    event_sequence bigint
+    event_id text
 );
 
 CREATE TABLE inbox_parked (
@@ -290,7 +289,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0043');
+INSERT INTO alembic_version VALUES ('0044');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);

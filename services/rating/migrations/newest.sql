@@ -390,8 +390,7 @@ CREATE TABLE inbox_cursor (
     source text NOT NULL,
     subject text NOT NULL,
     sequence bigint NOT NULL,
-    event_id text,
-    event_sequence bigint
+    event_id text
 );
 
 CREATE TABLE inbox_parked (
@@ -801,7 +800,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0036');
+INSERT INTO alembic_version VALUES ('0037');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

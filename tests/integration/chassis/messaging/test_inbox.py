@@ -76,12 +76,11 @@ def test_another_event_with_the_sequence_of_the_cursor_is_a_conflict(subscriber,
     assert len(subscriber.effects[subject]) == last
 
 
-@pytest.mark.parametrize("change", ["sequence = 2", "sequence = 2, event_id = NULL, event_sequence = NULL"])
-def test_a_cursor_with_a_stale_or_missing_id_sees_no_conflict(subscriber, change):
+def test_a_cursor_without_an_id_sees_no_conflict(subscriber):
     subject = a_subject()
     subscriber.deliver(event(subject, 1))
     with subscriber.database.transaction() as session:
-        move = text(f"UPDATE inbox_cursor SET {change} WHERE subject = :subject")  # noqa: S608
+        move = text("UPDATE inbox_cursor SET sequence = 2, event_id = NULL WHERE subject = :subject")
         session.execute(move, {"subject": subject})
     assert subscriber.deliver(event(subject, 2)) is Outcome.DUPLICATE
 
