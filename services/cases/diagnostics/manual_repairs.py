@@ -14,10 +14,7 @@ MAX_NAMED = 10
 
 _LEFT = """
     SELECT former.number || ' / ' || next.number FROM results AS former
-    JOIN results AS next ON next.id = former.replaced_by OR (
-        former.replaced_by IS NULL AND next.holder = former.holder AND next.paper = former.paper
-        AND next.issued_at = former.ended_at AND next.id <> former.id
-    )
+    JOIN results AS next ON next.id = former.replaced_by
     JOIN cases AS older ON older.number = next.number
     JOIN cases AS newer ON newer.number = former.number
     WHERE former.status = 'superseded' AND former.end_reason = 'renewed' AND former.number <> next.number
@@ -25,13 +22,12 @@ _LEFT = """
         AND newer.status = 'closed' AND newer.decision = 'approved' AND newer.joint IS NULL AND older.joint IS NULL
         AND former.serial = (SELECT max(serial) FROM results WHERE number = former.number)
 """
-# releases up to 0.3 let a certificate be replaced by that of an older application which was approved late
+# an older application was approved late and has replaced a newer certificate, and no officer has chosen that
 _REPLACED_LATE = text(
     f"{_LEFT} AND next.status = 'valid' AND next.preferred_at IS NULL AND newer.submitted_at > older.submitted_at"
     " ORDER BY former.number, next.number"
 )
-# release 0.3 may have taken back a renewal after the migration that repairs this, or there is a newer certificate that
-# may be about the same subject
+# a renewal was taken back, but the certificate before it did not become valid again
 _NOT_RESTORED = text(
     f"{_LEFT} AND next.replaced_by IS NULL AND (next.status = 'revoked' AND next.end_reason = 'error'"
     " OR next.end_reason = 'reopened') ORDER BY former.number, next.number"

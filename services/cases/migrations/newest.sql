@@ -1783,7 +1783,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0171');
+INSERT INTO alembic_version VALUES ('0172');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -6,9 +6,12 @@ import secrets
 import shutil
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from importlib import import_module
 from pathlib import Path
 
 import pytest
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
 from psycopg2 import sql
 
 import services
@@ -62,6 +65,13 @@ def stored_before(
         opened = Database(url)
         yield opened
         opened.dispose()
+
+
+def migrate_again(session: Session, service: str, name: str) -> None:
+    """Run one migration, named without its number, on rows that a test has brought into their earlier state."""
+    (file,) = (_SERVICES / service / "migrations" / "versions").glob(f"????_{name}.py")
+    with Operations.context(MigrationContext.configure(session)):
+        import_module(f"services.{service}.migrations.versions.{file.stem}").upgrade()
 
 
 def allow_encrypted_forms(session: Session) -> None:

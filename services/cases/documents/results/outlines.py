@@ -13,7 +13,7 @@ from sqlalchemy import TextClause, text
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.core.forms import loader as form_loader
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.store import IS_CURRENT, REPLACED_BY
+from services.cases.documents.results.store import IS_CURRENT
 
 COLUMNS: Final = f"""
     CAST(id AS text), number, holder, item, item_version, paper, status, valid_until, shape,
@@ -44,7 +44,7 @@ _EXPIRING: Final = text(
 _PREDECESSORS: Final = text(
     f"""
     WITH RECURSIVE ended AS MATERIALIZED (
-        SELECT id, {REPLACED_BY} AS replaced_by {_CERTIFICATES} AND status <> 'valid'
+        SELECT id, replaced_by {_CERTIFICATES} AND status <> 'valid'
     ), line (id) AS (
         SELECT unnest(CAST(:ids AS uuid[])) UNION SELECT ended.id FROM ended JOIN line ON replaced_by = line.id
     )

@@ -24,28 +24,14 @@ from services.cases.documents.results.domain import LOST, Content, Result
 from services.cases.documents.results.particulars import Particulars
 
 NAMES = tuple(field.name for field in fields(Result) if field.name != "region")
-# only another approval replaces an approval, but releases up to 0.4 stored `superseded` after a refusal, too
-_STATUS = """
-    CASE WHEN status = 'superseded' AND end_reason = 'reopened' AND decision = 'approved' AND NOT EXISTS (
-        SELECT FROM cases WHERE cases.number = results.number AND cases.decision = 'approved'
-    ) THEN 'revoked' ELSE status END AS status
-"""
 COLUMNS = ", ".join(
     (
         "CAST(id AS text) AS id",
-        *(_STATUS if name == "status" else name for name in NAMES[1:]),
+        *NAMES[1:],
         "(SELECT region FROM cases WHERE cases.number = results.number) AS region",
         "(SELECT content FROM decision_grounds WHERE result = results.id) AS grounds",
     )
 )
-# releases up to 0.3 did not write `replaced_by`: there a certificate ends when the next one is issued
-REPLACED_BY = """
-    coalesce(r.replaced_by, (
-        SELECT next.id FROM results next
-        WHERE next.holder = r.holder AND next.issued_at = r.ended_at AND next.paper = r.paper
-            AND r.end_reason = 'renewed' AND next.id <> r.id ORDER BY next.number, next.serial LIMIT 1
-    ))
-"""
 _INSERT = text(
     f"""
     INSERT INTO results ({", ".join(NAMES)}, code_hash, content, replaced_by, preferred_at, number_hashes)
@@ -57,13 +43,12 @@ _INSERT = text(
 )
 _SAVE_CONTENT = text("UPDATE results SET content = :content WHERE id = CAST(:id AS uuid)")
 _REVOKE = text(
-    f"""
-    UPDATE results AS r SET status = 'revoked', ended_at = coalesce(r.ended_at, :now), end_reason = :reason,
-        replaced_by = {REPLACED_BY}
+    """
+    UPDATE results AS r SET status = 'revoked', ended_at = coalesce(r.ended_at, :now), end_reason = :reason
     FROM (SELECT id, status FROM results WHERE number = :number ORDER BY serial DESC LIMIT 1) AS newest
     WHERE r.id = newest.id AND (r.status = 'valid' OR r.end_reason = 'renewed')
     RETURNING CAST(r.id AS text) AS id, newest.status = 'valid' AND r.decision = 'approved' AS was_valid
-    """  # noqa: S608
+    """
 )
 # a result that was revoked by a review becomes superseded and keeps the time of its end; a result that an officer has
 # revoked stays revoked, with the reason

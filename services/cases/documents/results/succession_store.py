@@ -40,13 +40,13 @@ _PASS_ON = text(
 _LOCK_CERTIFICATES = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('certificate ' || :paper || ' ' || :holder, 0))"
 )
-# releases up to 0.4 did not revoke a replaced certificate whose declaration was found untrue
+# a replaced certificate whose declaration was found untrue may still be stored as superseded
 _SUCCESSION = text(
     f"""
     SELECT CAST(r.id AS text) AS id, {", ".join(f"r.{name}" for name in store.NAMES[1:])}, c.region,
         (SELECT content FROM decision_grounds WHERE result = r.id), r.content,
         coalesce(r.preferred_at, j.submitted_at, c.submitted_at) AS since,
-        CAST({store.REPLACED_BY} AS text) AS replaced_by,
+        CAST(r.replaced_by AS text) AS replaced_by,
         c.status = 'closed' AND c.decision = 'approved'
             AND NOT EXISTS (SELECT FROM declaration_checks k WHERE k.number = r.number AND k.outcome = 'untrue')
             AND r.serial = (SELECT max(serial) FROM results own WHERE own.number = r.number) AS is_decided

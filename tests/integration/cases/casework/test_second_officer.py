@@ -22,6 +22,7 @@ from tests.support.cases.driver import CLERK, NOW
 from tests.support.cases.second_officer import LATER, PERMIT, Department
 from tests.support.cases.transactions import SHIPPED
 from tests.support.factories.encryption_keys import CIPHERS, KEY
+from tests.support.servers.old_schemas import migrate_again
 
 
 @pytest.fixture
@@ -286,8 +287,6 @@ def declared_permit(office, **more):
 @pytest.mark.parametrize(("take_back", "act"), TAKES_BACK)
 def test_a_replaced_certificate_is_taken_back_by_two_and_for_good(office, take_back, act):
     first, middle, last = (office.approve(at=NOW + timedelta(seconds=n)) for n in range(3))
-    # as a replica of the first releases leaves it
-    execute(office, "UPDATE results SET replaced_by = NULL WHERE number = :number", middle)
     with pytest.raises(NotPermitted) as refused:
         take_back(office, middle, office.colleague)
     assert refused.value.args == (act, SECOND_OFFICER)
@@ -385,6 +384,8 @@ def test_a_certificate_stays_revoked_if_the_review_ends_in_a_refusal(office):
     assert statuses() == ["revoked", "valid"]
     # as releases up to 0.4 stored it
     execute(office, "UPDATE results SET status = 'superseded' WHERE number = :number AND serial = 1", number)
+    with office.database.transaction() as session:
+        migrate_again(session, "cases", "ends_of_results")
     assert statuses() == ["revoked", "valid"]
     reopen(office, number, office.supervisor)
     decide(office, number, office.approver)

@@ -20,6 +20,7 @@ from tests.support.cases.driver import CLERK, SUPERVISOR
 from tests.support.cases.transactions import opened
 from tests.support.diagnostics import find_in
 from tests.support.factories.encryption_keys import KEY
+from tests.support.servers.old_schemas import migrate_again
 
 FIRST, ENDS = date(2026, 3, 31), date(2027, 3, 31)
 """The day of the first permit, and its last day."""
@@ -148,10 +149,11 @@ def test_an_unknown_choice_is_refused(holder):
     assert [error["pointer"] for error in refused.value.faults] == ["/newer"]
 
 
-def test_a_permit_superseded_by_the_previous_release_is_restored_too(holder):
+def test_a_permit_superseded_by_release_0_3_is_restored_too(holder):
     old, renewed = holder.granted(FIRST), holder.granted(IN_TIME)
     with holder.database.transaction() as session:
         session.execute(text("UPDATE results SET replaced_by = NULL WHERE number = :number"), {"number": old})
+        migrate_again(session, "cases", "ends_of_results")
     holder.revoke(renewed, IN_TIME)
     assert holder.valid(IN_TIME) == [(old, ENDS)]
 
@@ -219,7 +221,8 @@ def test_the_officer_reads_what_differs_and_nobody_else_does(holder):
     assert [read(actor) for actor in (holder.citizen, CLERK)] == [None, None]
 
 
-def test_doctor_lists_the_certificates_that_an_officer_must_review(holder, monkeypatch):
+@pytest.mark.parametrize("is_of_release_0_3", [False, True])
+def test_doctor_lists_the_certificates_that_an_officer_must_review(holder, monkeypatch, is_of_release_0_3):
     today = datetime.now(UTC).date()
     older = holder.accepted(today - timedelta(days=90))
     newer = holder.granted(today - timedelta(days=60))
@@ -229,6 +232,9 @@ def test_doctor_lists_the_certificates_that_an_officer_must_review(holder, monke
     def found(statement):
         with holder.database.transaction() as session:
             session.execute(text(statement), {"number": older})
+            if is_of_release_0_3:
+                session.execute(text("UPDATE results SET replaced_by = NULL WHERE number = :number"), {"number": newer})
+                migrate_again(session, "cases", "ends_of_results")
         return [
             each.code
             for each in find_in(holder.database, manual_repairs.find)
