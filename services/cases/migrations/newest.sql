@@ -602,7 +602,6 @@ CREATE TABLE counting_position (
     "position" bigint DEFAULT 0 NOT NULL,
     carried_month date DEFAULT '-infinity'::date NOT NULL,
     carried_position bigint DEFAULT 0 NOT NULL,
-    has_restarted_reports boolean DEFAULT false NOT NULL,
     CONSTRAINT counting_position_id_check CHECK (id)
 );
 
@@ -1783,7 +1782,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0172');
+INSERT INTO alembic_version VALUES ('0173');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1791,7 +1790,7 @@ INSERT INTO case_figures_counted VALUES (true, 0);
 
 INSERT INTO catalogue_revision VALUES (true, 0);
 
-INSERT INTO counting_position VALUES (true, 0, '-infinity', 0, false);
+INSERT INTO counting_position VALUES (true, 0, '-infinity', 0);
 
 INSERT INTO fairness_counted VALUES (true, 0);
 

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from chassis.runtime.timer import timer
 from services.cases.core.base import rpc_in_transaction
-from services.cases.reports import record_enquiries, recount
+from services.cases.reports import record_enquiries
 from services.cases.reports.document_figures.service import DocumentFigureEntrypoints
 from services.cases.reports.failed_searches.service import FailedSearchEntrypoints
 from services.cases.reports.fairness.service import FairnessEntrypoints
@@ -21,9 +20,4 @@ class ReportEntrypoints(
     LeaderEntrypoints,
     StatisticsEntrypoints,
 ):
-    @timer(interval=300)
-    def restart_reports(self) -> None:
-        with self.transaction() as tx:
-            recount.restart_reports(tx.session)
-
     get_clerk_enquiries = rpc_in_transaction(record_enquiries.get_clerk_enquiries)

@@ -69,7 +69,6 @@ _ADD = text(
     """  # noqa: S608 - the names are our own
 )
 _FORGET = (text("DELETE FROM fairness_figures"), text("UPDATE fairness_counted SET position = 0 WHERE position > 0"))
-_LOCK_IF_COMPLETE = text("SELECT FROM fairness_counted, history WHERE dropped = 0 FOR UPDATE OF fairness_counted")
 _LOAD: Final = f"""
     SELECT item, trait, value, {", ".join(f"CAST(sum({name}) AS bigint) AS {name}" for name in _SUMS)}
     FROM fairness_figures WHERE month BETWEEN :since AND :until AND month < :present{{of}} GROUP BY item, trait, value
@@ -106,12 +105,6 @@ def forget(session: Session) -> None:
     """Delete the sums. If they are switched on again later, all decisions are counted again."""
     for statement in _FORGET:
         session.execute(statement)
-
-
-def restart(session: Session) -> None:
-    """Count all decisions again, unless some of their events are gone."""
-    if session.execute(_LOCK_IF_COMPLETE).first() is not None:
-        forget(session)
 
 
 def load(session: Session, values: Mapping[str, Any], present: date) -> list[tuple[str, str, str, Sums]]:

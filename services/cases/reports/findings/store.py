@@ -54,7 +54,13 @@ class Counted(NamedTuple):
 # the process that counts locks the row, and the other replicas skip their turn
 _LOCK = text("SELECT position, older FROM findings_counted FOR UPDATE SKIP LOCKED")
 _MOVE = text("UPDATE findings_counted SET position = :position, older = :older")
-_RESTART = text("UPDATE findings_counted SET older = '99'")
+# only a handover before the last upgrade can have been counted for the predecessor, so a new platform never waits
+_IS_COUNTING = text(
+    """
+    SELECT FROM findings_counted WHERE older <> ''
+    AND EXISTS (SELECT FROM handover_periods WHERE since < (SELECT max(finished_at) FROM finished_releases))
+    """
+)
 _NEW = text(
     """
     SELECT max(position) AS position,
@@ -120,9 +126,9 @@ def save_position(session: Session, position: int, older: str) -> None:
     session.execute(_MOVE, {"position": position, "older": older})
 
 
-def restart(session: Session) -> None:
-    """Count all cases again."""
-    session.execute(_RESTART)
+def is_counting(session: Session) -> bool:
+    """Return whether older cases are being counted again. Their findings may name a predecessor until then."""
+    return session.execute(_IS_COUNTING).first() is not None
 
 
 def list_new(session: Session, position: int, events: Collection[str], limit: int) -> tuple[int, list[str]]:

@@ -18,8 +18,9 @@ from onehall.contracts.regions import code_prefix
 from onehall.contracts.successors import ANY_REGION
 from services.cases.catalogue.district_selection import short_names
 from services.cases.core.transaction import Transaction
-from services.cases.reports import record_enquiries, recount
+from services.cases.reports import record_enquiries
 from services.cases.reports.document_figures import store as documents
+from services.cases.reports.findings import store as finding_store
 from services.cases.reports.findings import totals
 from services.cases.reports.findings.queries import describe_finding
 from services.cases.reports.leaders import store
@@ -92,7 +93,9 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
 
 
 def _is_counting(tx: Transaction) -> bool:
-    return statistics.is_counting(tx.session) or documents.is_counting(tx.session) or recount.is_counting(tx.session)
+    return (
+        statistics.is_counting(tx.session) or documents.is_counting(tx.session) or finding_store.is_counting(tx.session)
+    )
 
 
 def _choose_region(actor: Actor, requested: object) -> str | None:

@@ -20,7 +20,6 @@ from services.cases.catalogue import handovers
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.core import store as case_store
 from services.cases.core.locking_and_history import add_history_entry
-from services.cases.reports import recount
 from services.cases.reports.document_figures import aggregation as documents
 from services.cases.reports.document_figures import queries as public_documents
 from services.cases.reports.document_figures import store as document_store
@@ -30,7 +29,7 @@ from services.cases.reports.statistics import queries
 from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.statistics import NOW, CountedDepartment
 from tests.support.cases.transactions import transaction
-from tests.support.servers.old_schemas import allow_encrypted_forms, stored_before
+from tests.support.servers.old_schemas import allow_encrypted_forms, migrate_again, stored_before
 
 OPERATOR = Actor(subject="olga", client="web", roles=("operator",))
 HOUR = timedelta(hours=1)
@@ -172,25 +171,23 @@ def test_only_the_successor_of_a_whole_department_opens_its_figures(city, item, 
             queries.get_statistics(tx, city.name)
 
 
-def test_documents_and_findings_are_counted_again_once_the_upgrade_is_finished(city):
+def upgrade(city, has_restarted=False):
+    """Return how far findings and documents count as counted after the migration."""
+    city.run(f"ALTER TABLE counting_position ADD has_restarted_reports boolean DEFAULT {has_restarted}")
+    migrate_again(city.session, "cases", "restart_reports")
+    return tuple(city.run("SELECT older, d.position FROM findings_counted, document_figures_counted AS d").one())
+
+
+def test_documents_and_findings_of_release_0_6_are_counted_again(city):
     start = city.position
     inherited = hand_over_with_open_cases(city, is_recorded=False)
     city.run("UPDATE findings_counted SET position = :end, older = ''", end=city.position)
     city.run("DELETE FROM document_figures_counted")
     city.run("INSERT INTO document_figures_counted VALUES (true, :end)", end=city.position)
-    city.run("UPDATE counting_position SET has_restarted_reports = false")
-    city.run("DELETE FROM finished_releases")
-
-    def restart():
-        recount.restart_reports(city.session)
-        return tuple(city.run("SELECT older, d.position FROM findings_counted, document_figures_counted AS d").one())
-
-    assert restart() == ("", city.position)
-    city.run("INSERT INTO finished_releases (version) VALUES ('0.7.0')")
-    assert restart() == ("99", 0)
+    assert upgrade(city, has_restarted=True) == ("", city.position)
+    assert upgrade(city) == ("99", 0)
     city.run("UPDATE document_figures_counted SET position = :start", start=start)
     documents.count_batch(city.tx(SYSTEM))
-    assert restart() == ("99", city.position), "only once"
     counted = city.run("SELECT DISTINCT department FROM document_outcomes WHERE number = :n", n=inherited)
     assert list(counted.scalars()) == [city.heir]
     needed = [row["current"]["documents_needed"] for row in city.report()["departments"]]
@@ -213,17 +210,14 @@ def test_the_report_says_that_findings_may_still_name_a_predecessor(city):
     city.run("DELETE FROM handover_periods; DELETE FROM finished_releases")
     hand_over_with_open_cases(city, is_recorded=False)
     city.run("UPDATE findings_counted SET position = :end, older = ''", end=city.position)
-    city.run("UPDATE counting_position SET has_restarted_reports = false")
 
     def is_counting():
         document_store.save_position(city.session, city.position)
         return city.report()["is_counting"]
 
-    city.run("INSERT INTO finished_releases VALUES ('0.6.0', :at)", at=NOW)
-    assert not is_counting(), "nothing is counted again before the upgrade is finished"
-    city.run("INSERT INTO finished_releases VALUES ('0.7.0', :at)", at=NOW)
-    assert is_counting(), "the count is about to begin"
-    recount.restart_reports(city.session)
+    city.run("INSERT INTO finished_releases VALUES ('2.0.0', :at)", at=NOW)
+    assert not is_counting()
+    upgrade(city)
     assert is_counting()
     city.run("UPDATE findings_counted SET older = ''")
     assert not is_counting()
