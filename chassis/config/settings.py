@@ -17,7 +17,7 @@ from chassis.config import demo_mode
 from chassis.crypto.encryption import derive
 from chassis.util import time_zones
 from chassis.util.state_folder import state_folder
-from onehall.contracts.encodings import decode
+from onehall.contracts.encodings import decode_setting
 
 
 def _require_key(key: SecretStr) -> SecretStr:
@@ -222,6 +222,6 @@ def load_local_environment() -> None:
 def local_environment() -> dict[str, str]:
     """Return the settings that set-up has written for the local platform, or none if it was never started."""
     path = state_folder() / "environment"
-    lines = decode(path.read_bytes()).splitlines() if path.is_file() else []
+    lines = decode_setting(path.read_bytes()).splitlines() if path.is_file() else []
     parts = (line.partition("=") for line in lines if not line.startswith("#"))
     return {name: value for name, separator, value in parts if separator}

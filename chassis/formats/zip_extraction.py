@@ -10,6 +10,7 @@ from typing import IO, Final
 
 from chassis.formats import sandbox_runner
 from chassis.formats.errors import FileRefused
+from onehall.contracts.encodings import decode_name
 
 MAX_BYTES: Final = 100 * 2**20
 MAX_FILES: Final = 2_000
@@ -39,8 +40,4 @@ def _decode_path(entry: zipfile.ZipInfo) -> str:
     """Chinese Windows writes names in GBK, and macOS in UTF-8 without saying so."""
     if entry.flag_bits & _UTF_8_FLAG:
         return entry.filename
-    raw = entry.orig_filename.encode("cp437")
-    try:
-        return raw.decode()
-    except UnicodeDecodeError:
-        return raw.decode("gb18030", "replace")
+    return decode_name(entry.orig_filename.encode("cp437"))

@@ -25,7 +25,7 @@ from cli.common.tables import (
     with_json_lines,
 )
 from onehall.contracts.actors import STAFF_ROLES
-from onehall.contracts.encodings import decode
+from onehall.contracts.encodings import decode_setting
 from services.identity.core import account_creation
 from services.identity.core.accounts.domain import Account
 from services.identity.core.accounts.roles import Post
@@ -98,12 +98,12 @@ def _read_password() -> str:
     """Read one line from standard input and return it as the password. Nothing after it is read, because the process
     that writes may keep the pipe open, or send the next password in it."""
     written = sys.stdin.buffer.readline()
-    if b"\0" in written or written.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
+    if written.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
         # PowerShell writes UTF-16. There `readline` stops in the middle of a character, because the end of a line has
         # two bytes, so read the rest, too
         written += sys.stdin.buffer.read()
     try:
-        return decode(written).partition("\n")[0].rstrip("\r")
+        return decode_setting(written).partition("\n")[0].rstrip("\r")
     except UnicodeDecodeError:
         raise click.UsageError("the password cannot be read: save it as UTF-8") from None
 

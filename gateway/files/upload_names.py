@@ -10,6 +10,7 @@ from typing import Final
 from urllib.parse import unquote_to_bytes
 
 from onehall.contracts import typed
+from onehall.contracts.encodings import decode_name
 
 _MAX_LENGTH: Final = 200
 _UNREADABLE: Final = "\ufffd"
@@ -28,7 +29,7 @@ def read_disposition(header: bytes) -> tuple[str, str | None]:
     """Read the header `Content-Disposition` of one part of a form (RFC 7578, section 4.2). Return the name of its field
     and the name of its file, or `None` in place of the second if the part is not a file."""
     # decode first: in GB18030, the second byte of a character may look like a backslash
-    found = _PARAMETER.findall(decode(header))
+    found = _PARAMETER.findall(decode_name(header))
     parameters = {name.lower(): _unquoted(value) for name, value in reversed(found)}
     return parameters.get("name", ""), _file_name(parameters)
 
@@ -49,17 +50,6 @@ def name_of(sent: str | None, document: str) -> str:
         if stem and len(extension) < 10
         else name[:_MAX_LENGTH]
     )
-
-
-def decode(written: bytes) -> str:
-    """Decode text that a browser or another client has sent. Most write UTF-8, but some systems in China write GB18030.
-    A byte that is neither becomes U+FFFD."""
-    for charset in ("utf-8", "gb18030"):
-        try:
-            return written.decode(charset)
-        except UnicodeDecodeError:
-            continue
-    return written.decode("utf-8", "replace")
 
 
 def _unquoted(value: str) -> str:
@@ -125,7 +115,7 @@ def _read_words(words: re.Match[str]) -> str:
         if runs and runs[-1][0] == charset.lower():
             read = runs.pop()[1] + read
         runs.append((charset.lower(), read))
-    return "".join(_decoded(read, charset) or decode(read) for charset, read in runs)
+    return "".join(_decoded(read, charset) or decode_name(read) for charset, read in runs)
 
 
 def _decoded(written: bytes, charset: str) -> str | None:
@@ -136,7 +126,7 @@ def _decoded(written: bytes, charset: str) -> str | None:
     """
     charset = "gb18030" if charset.lower() in ("gb2312", "gbk", "cp936") else charset
     try:
-        text = written.decode(charset) if charset else decode(written)
+        text = written.decode(charset) if charset else decode_name(written)
         # UTF-7 can encode half a surrogate pair, which no database can store
         return text.encode().decode()
     except (LookupError, UnicodeError):

@@ -1,70 +1,46 @@
-"""Detects the character encoding of text files, and decodes them as Windows, office programs and spreadsheets save
-them."""
+"""Decodes text files and the names of files, as Windows, office programs and spreadsheets save them."""
 
 from __future__ import annotations
 
-import codecs
-import re
-from itertools import islice
+from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from typing import Final
 
-# the longer marks come first, because the mark of UTF-32 begins like that of UTF-16
-_BOMS = (
-    (codecs.BOM_UTF8, "utf-8-sig"),
-    (codecs.BOM_UTF32_LE, "utf-32"),
-    (codecs.BOM_UTF32_BE, "utf-32"),
-    (codecs.BOM_UTF16_LE, "utf-16"),
-    (codecs.BOM_UTF16_BE, "utf-16"),
-)
-
-_COMMON: Final = {
-    "gb18030": re.compile(rb"[\xa1-\xd7][\xa1-\xfe]"),
-    "big5hkscs": re.compile(rb"[\xa1-\xc6][\x40-\xfe]"),
-}
-"""For each Chinese encoding, the bytes of its punctuation and common characters. Rare characters have other bytes. This
-is used to tell the encodings apart."""
-_SAMPLE_SIZE: Final = 2000
+_RANKS: Final = {"utf_8": 0, "utf_16": 0, "gb18030": 1, "big5hkscs": 1.02, "utf_16_le": 3, "utf_16_be": 3}
+"""Our users' encodings, the likeliest first. The rank is added to the library's measure of chaos, which is from 0 to 1.
+A list of one row often looks as good in several encodings, and the library would then prefer the rarer one."""
 
 
 def decode(content: bytes) -> str:
-    """Decode the content of a text file, and find out its encoding. If it has no byte-order mark, try UTF-16, UTF-8,
-    and then what Chinese Windows calls ANSI: GB 18030, or Big5 in Hong Kong, Macao and Taiwan.
+    """Decode a text file in UTF-8, UTF-16, or what Chinese Windows calls ANSI: GB 18030, or Big5 in Hong Kong, Macao
+    and Taiwan. Raise `UnicodeDecodeError` if it is none of these."""
+    return _detect(content, list(_RANKS))
 
-    Raise `UnicodeDecodeError` if it is none of these. Text in GB 18030 or Big5 is almost never valid UTF-8.
-    """
-    for bom, encoding in _BOMS:
-        if content.startswith(bom):
-            return content.decode(encoding)
-    if content.count(0) * 50 > len(content):
-        # in UTF-16 every letter, digit and separator has a zero byte, and in no other encoding
-        return content.decode("utf-16-be" if content[::2].count(0) > content[1::2].count(0) else "utf-16-le")
+
+def decode_name(name: bytes) -> str:
+    """Decode the name of a file. Most programs write UTF-8, but Chinese Windows writes GB 18030. A bad name is no
+    reason to refuse a file, so what cannot be read becomes U+FFFD."""
     try:
-        return content.decode()
+        return _detect(name, ["utf_8", "gb18030"])
     except UnicodeDecodeError:
-        if _is_damaged(content):
-            raise
-        return content.decode("big5hkscs" if _is_big5(content) else "gb18030")
+        return name.decode(errors="replace")
 
 
-def _is_big5(content: bytes) -> bool:
-    """Whether a text is encoded in Big5, and not in GB 18030. GB 18030 can decode most bytes of Big5, too, but to
-    characters that are rare in real texts."""
-    try:
-        text = content.decode("big5hkscs")
-    except UnicodeDecodeError:
-        return False
-    return _common(text, "big5hkscs") > _common(content.decode("gb18030", "replace"), "gb18030")
+def decode_setting(content: bytes) -> str:
+    """Decode a setting or a secret, which must never be guessed. It is UTF-8, or UTF-16 with a byte-order mark, as
+    PowerShell pipes it. Raise `UnicodeDecodeError` otherwise."""
+    text = content.decode("utf-16" if content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)) else "utf-8-sig")
+    if "\0" in text:
+        # UTF-16 without its mark is often valid UTF-8, and would become a password that nobody can type
+        raise UnicodeDecodeError("utf-8", b"", 0, 0, "the text has zero bytes")
+    return text
 
 
-def _common(text: str, encoding: str) -> float:
-    """Return how many of the characters that are not ASCII are common ones, as a share from 0 to 1."""
-    found = [char.encode(encoding) for char in islice((char for char in text if char > "\x7f"), _SAMPLE_SIZE)]
-    return sum(_COMMON[encoding].fullmatch(char) is not None for char in found) / max(len(found), 1)
+def _detect(content: bytes, encodings: list[str]) -> str:
+    # imported here, because most processes read only settings, and would wait for it
+    from charset_normalizer import from_bytes
 
-
-def _is_damaged(content: bytes) -> bool:
-    """Whether a text is UTF-8 with some wrong bytes. GB 18030 might decode it too, but to characters that nobody
-    wrote."""
-    text = content.decode("utf-8", "replace")
-    others = len(text) - len(text.encode("ascii", "ignore"))
-    return text.count("\ufffd") * 4 < others
+    # the default threshold refuses real lists of services, whose names have many brackets and numerals
+    matches = from_bytes(content, cp_isolation=encodings, threshold=1.0, preemptive_behaviour=False)
+    if not matches:
+        raise UnicodeDecodeError("utf-8", b"", 0, 0, "this is no text in a known encoding")
+    return str(min(matches, key=lambda match: _RANKS[match.encoding] + match.chaos))

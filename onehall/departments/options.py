@@ -11,7 +11,7 @@ from typing import Any
 
 import click
 
-from onehall.contracts.encodings import decode
+from onehall.contracts.encodings import decode_setting
 from onehall.contracts.release import describe
 from onehall.departments.credentials import ClientCredentials
 from onehall.departments.errors import BusError, InvalidAddress, NotFound
@@ -118,6 +118,6 @@ def credentials_of(issuer: str | None, client_id: str | None, secret_file: Path 
 
 def _secret_in(file: Path) -> str:
     try:
-        return decode(file.read_bytes()).strip()
+        return decode_setting(file.read_bytes()).strip()
     except UnicodeDecodeError:
         raise click.UsageError(f"{file} is not text: save the secret as UTF-8") from None

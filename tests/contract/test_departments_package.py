@@ -18,7 +18,7 @@ from onehall.contracts.release import VERSION
 from tests.support.repository import ROOT
 
 COMMANDS = ("onehall-subscribe", "onehall-dead", "onehall-trigger", "onehall-answer", "onehall-register")
-DEPENDENCIES = ("click", "pika", "joserfc", "cryptography", "cffi", "_cffi_backend*")
+DEPENDENCIES = ("charset_normalizer", "click", "pika", "joserfc", "cryptography", "cffi", "_cffi_backend*")
 QUEUE_MACHINE_EXTRA = ("httpx2*", "idna", "anyio", "typing_extensions.py")
 
 LOGGERS = """

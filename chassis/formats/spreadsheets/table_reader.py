@@ -62,7 +62,7 @@ def tables(content: bytes) -> Iterator[Table]:
     try:
         text = decode(content)
     except UnicodeDecodeError as error:
-        line = content.count(b"\n", 0, error.start) + 1
+        line = content.decode(errors="replace").partition("\ufffd")[0].count("\n") + 1
         raise BrokenTable(line, "the text is damaged, because it is not valid UTF-8; save the list again") from error
     if text.lstrip().startswith("<"):
         # many systems offer a web page as a file with the ending `.xls`

@@ -27,10 +27,11 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.files.service import max_upload_bytes
 from gateway.files.store import in_thread
-from gateway.files.upload_names import decode, name_of
+from gateway.files.upload_names import name_of
 from gateway.files.upload_streaming import CHECKSUMS, part_name, receive, require_length
 from gateway.rpc.methods import cases
 from gateway.web.problems import TOO_LARGE, catalogue_for, respond
+from onehall.contracts.encodings import decode_name
 from onehall.contracts.errors import InvalidInput, UploadMoved
 from onehall.contracts.files import MAX_BYTES, MAX_SENT, PICTURES, most_sent
 
@@ -217,7 +218,7 @@ def metadata(header: str) -> dict[str, str]:
     for pair in header.split(",") if header else ():
         key, _, encoded = pair.strip().partition(" ")
         try:
-            value = decode(base64.b64decode(encoded, validate=True))
+            value = decode_name(base64.b64decode(encoded, validate=True))
         except ValueError:
             raise HTTPException(400) from None
         if not key or key in pairs:

@@ -36,6 +36,14 @@ def test_client_secret_file_is_read_in_windows_encodings(tmp_path: Path, saved: 
     assert credentials.client_secret == "pässword-for-病历"
 
 
+@pytest.mark.parametrize("content", ["password-for-病历".encode("gb18030"), "password".encode("utf-16-le")])
+def test_encoding_of_a_secret_is_never_guessed(tmp_path: Path, content: bytes) -> None:
+    file = tmp_path / "secret.txt"
+    file.write_bytes(content)
+    with pytest.raises(click.UsageError, match="save the secret as UTF-8"):
+        credentials_of("https://hall.example", "dept-health", file)
+
+
 def test_trailing_carriage_return_in_environment_variables_is_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
     given = {
         "AMQP_URI": "amqps://broker.example",

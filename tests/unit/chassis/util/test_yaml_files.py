@@ -8,7 +8,7 @@ from onehall.contracts.encodings import decode
 TEXT = "name: 市民中心\ncode: 甲\n"
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-32", "gb18030"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "gb18030"])
 def test_text_is_read_in_every_encoding_that_offices_save(tmp_path, encoding):
     file = tmp_path / "file.yaml"
     file.write_bytes(TEXT.replace("\n", "\r\n").encode(encoding))
@@ -24,6 +24,22 @@ def test_text_is_read_in_every_encoding_that_offices_save(tmp_path, encoding):
     ],
 )
 def test_big5_is_distinguished_from_gb18030_in_either_script(text, encoding):
+    assert decode(text.encode(encoding)) == text
+
+
+@pytest.mark.parametrize(
+    ("text", "encoding"),
+    [
+        ("name,phone\r\n唐军,13900000001\r\n", "gb18030"),
+        ("姓名,备注\r\n潘平晖,沈芳\r\n", "gb18030"),
+        ("姓名,手机号,备注\r\n高桂,13900000001,第①项\r\n", "gb18030"),
+        ("name,note\r\n张𬍛,许可(（使用Ⅱ类装置（仅Ⅱ类X射线）的）),,,\r\n", "gb18030"),
+        ("姓名\r\n黃偉\r\n", "big5hkscs"),
+        ("姓名,备注\r\n唐军,★★√\r\n", "utf-8"),
+        ("code,phone\r\nA-1,13900000001\r\n", "utf-16-le"),
+    ],
+)
+def test_list_of_one_row_is_read(text, encoding):
     assert decode(text.encode(encoding)) == text
 
 
