@@ -1,5 +1,9 @@
-"""Runs the database migrations (Alembic) of the services: `python -m chassis.migrate [--wait] [service...]`. It can
-safely run twice at once. With `--wait`, it waits up to five minutes for a database server that is starting."""
+"""Creates the tables of a new platform: `python -m chassis.migrate [--wait] [service...]`. It can safely run twice at
+once. With `--wait`, it waits up to five minutes for a database server that is starting.
+
+This job has no keys, so it cannot convert data, and refuses the database of another release. `onehall upgrade` calls
+`migrate` for those.
+"""
 
 from __future__ import annotations
 
@@ -13,11 +17,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import psycopg2
-from psycopg2.errors import UndefinedTable
 
 from chassis.config.settings import database_url
 from chassis.db.postgres import DISABLE_TIMEOUTS, TCP_TIMEOUTS
-from chassis.db.version_skew import OlderReleaseMayRun, require_supported_skew
+from chassis.db.schema_check import Schema, newest_revision, read_schema
 from chassis.messaging.event_history import LAST_POSITION, first_partitions
 from chassis.relay.retention import Retention
 from chassis.util import startup_wait
@@ -41,16 +44,12 @@ _RECORD_TYPES = (
 
 def migrate(service: str) -> None:
     """Run the migrations that a service's database does not have yet, in their order, each in its own transaction. They
-    are in `services/<service>/migrations/versions`. A new database gets at once what all of them lead to.
-
-    A database that a later release has migrated stays as it is, because this release can use it, too. So operators can
-    roll back to this release.
-    """
+    are in `services/<service>/migrations/versions`. A new database gets at once what all of them lead to."""
     if _is_behind(service):
         with _migration_lock(service):
-            if _stored(service) is None:
+            if _read_schema(service).is_empty:
                 create(service)
-            # another process may have migrated concurrently, even one of a later release
+            # another process may have migrated concurrently
             if _is_behind(service):
                 upgrade(service)
     if service in topology.publishers():
@@ -59,27 +58,13 @@ def migrate(service: str) -> None:
         Retention(database_url(service), months=None).maintain()
 
 
-def is_current(service: str) -> bool:
-    """Whether a service's database has exactly the schema of this release."""
-    return _stored(service) == _newest(service)
-
-
 def _is_behind(service: str) -> bool:
-    """Whether a service's database lacks migrations. Alembic could tell, but it is slow to load, and every start asks
-    this."""
-    stored = _stored(service)
-    return stored is None or stored < _newest(service)
+    revision = _read_schema(service).revision
+    return revision is None or revision < newest_revision(service)
 
 
-def _stored(service: str) -> str | None:
-    """Return the revision of a service's database, or None if it has none yet."""
-    with closing(psycopg2.connect(database_url(service))) as connection, connection.cursor() as cursor:
-        try:
-            cursor.execute("SELECT max(version_num) FROM alembic_version")
-        except UndefinedTable:
-            return None
-        ((found,),) = cursor.fetchall()
-        return str(found) if found else None
+def _read_schema(service: str) -> Schema:
+    return read_schema(service, database_url(service))
 
 
 def _record_event_types(service: str) -> None:
@@ -88,12 +73,6 @@ def _record_event_types(service: str) -> None:
     types = [event.type for event in topology.events_of(service)]
     with closing(psycopg2.connect(database_url(service))) as connection, connection, connection.cursor() as cursor:
         cursor.execute(_RECORD_TYPES, (types,))
-
-
-def _newest(service: str) -> str:
-    """Return the newest revision among a service's migrations. They form a single line, and their numbers have four
-    digits."""
-    return max(path.name[:4] for path in _versions(service).glob("*.py"))
 
 
 def create(service: str) -> None:
@@ -193,17 +172,12 @@ def main() -> None:
     services = [argument for argument in sys.argv[1:] if argument != startup_wait.OPTION] or topology.SERVICES
     if startup_wait.OPTION in sys.argv:
         _wait_for_databases(services)
-    existing = [service for service in services if _stored(service)]
-    if any(_is_behind(service) for service in existing):
-        try:
-            require_supported_skew(existing)
-        except OlderReleaseMayRun as error:
-            sys.exit(f"error: {error}")
+    for schema in map(_read_schema, services):
+        if not schema.is_empty and not schema.is_current:
+            sys.exit(f"error: nothing changed: {schema.describe_mismatch()}")
     for service in services:
         migrate(service)
-        stored, newest = _stored(service), _newest(service)
-        state = "up to date" if stored == newest else f"of a later release ({stored}, ours is {newest}), and stays so"
-        print(f"{service}: {state}", flush=True)  # noqa: T201
+        print(f"{service}: up to date", flush=True)  # noqa: T201
 
 
 if __name__ == "__main__":

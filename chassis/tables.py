@@ -18,7 +18,6 @@ CREATE_CONVERSIONS = """
         cursor text NOT NULL DEFAULT '',
         converted bigint NOT NULL DEFAULT 0,
         unreadable bigint NOT NULL DEFAULT 0,
-        converted_at timestamptz,
         finished_at timestamptz
     )
 """

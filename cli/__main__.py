@@ -84,6 +84,8 @@ TASKS = {
     },
 }
 COMMANDS = {name: entry for entries in TASKS.values() for name, entry in entries.items()}
+_FOR_ANY_SCHEMA = ("upgrade", "after-restore", "report-backup")
+"""The commands that operators run before or during an upgrade. All others refuse a database of another release."""
 
 
 class Commands(click.Group):
@@ -128,12 +130,18 @@ def _can_run_here() -> bool:
 
 @click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"]})
 @click.version_option(describe(), message="%(prog)s %(version)s")
-def onehall() -> None:
+@click.pass_context
+def onehall(context: click.Context) -> None:
     """Run a OneHall platform: its accounts, clients, service items, events and messages, and the demo.
 
     The settings in the environment say which platform. Without ONEHALL_ENVIRONMENT it is the local one of this
     checkout. `onehall COMMAND --help` explains a command.
     """
+    name = str(context.invoked_subcommand)
+    if name not in _FOR_ANY_SCHEMA and COMMANDS[name].module != LOCAL:
+        from chassis.db import schema_check  # it loads the database's driver, which the help does not need
+
+        context.with_resource(schema_check.enforced())
 
 
 def main() -> None:

@@ -16,7 +16,7 @@ from sqlalchemy.engine import ExceptionContext
 from sqlalchemy.exc import DBAPIError, InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 
-from chassis.db import deadlines, synchronous_standby
+from chassis.db import deadlines, schema_check, synchronous_standby
 from chassis.db.access_notices import NoticeReceiver
 from chassis.db.pipelining import PipelinedConnection, defer_if_marked
 from chassis.db.pool_failover import PoolFailover
@@ -166,6 +166,7 @@ class Database:
         )
         self._full_at = -math.inf
         event.listen(self._engine, "connect", _configure_session)
+        event.listen(self._engine, "connect", lambda connection, _: schema_check.check_connection(connection, url))
         event.listen(self._engine, "do_execute", _follow_savepoints)
         event.listen(self._engine, "do_execute", defer_if_marked)
         event.listen(self._engine, "handle_error", _scrub_values)

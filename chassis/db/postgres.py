@@ -12,7 +12,8 @@ import psycopg2
 from psycopg2 import sql
 from psycopg2.errors import ReadOnlySqlTransaction
 
-from chassis.db import deadlines, synchronous_standby
+from chassis.db import deadlines, schema_check, synchronous_standby
+from chassis.observability.dependency_health import WRONG_SCHEMA
 from chassis.util import clock
 
 TCP_TIMEOUTS: dict[str, Any] = {
@@ -71,6 +72,8 @@ def error_code_of(error: BaseException | None) -> str:
         sqlstate = getattr(getattr(error, "orig", error), "pgcode", None)
         if sqlstate in ERROR_CODES:
             return ERROR_CODES[sqlstate]
+        if isinstance(error, schema_check.WrongSchema):
+            return WRONG_SCHEMA
         if isinstance(error, ReadOnlySqlTransaction):
             # `require_writable` raises it, and then it has no SQLSTATE
             return ERROR_CODES[READ_ONLY]
@@ -85,6 +88,7 @@ def connect(url: str, name: str) -> psycopg2.extensions.connection:
     """Open a connection to a database. Raise `psycopg2.Error` if that fails, or if it cannot write."""
     connection: psycopg2.extensions.connection = psycopg2.connect(url, application_name=name, **TCP_TIMEOUTS)
     try:
+        schema_check.check_connection(connection, url)
         synchronous_standby.refuse_writes_if_missing(connection)
         with connection.cursor() as cursor:
             cursor.execute(f"{deadlines.SET_STATEMENT_TIMEOUT}; {NO_JIT}")

@@ -129,7 +129,7 @@ class Finding:
 
 
 def without_repeats(findings: Iterable[Finding]) -> list[Finding]:
-    """Several checks or services may find the same, such as an unfinished upgrade."""
+    """Several checks or services may find the same, such as a missing backup."""
     unique: list[Finding] = []
     for finding in findings:
         if finding not in unique:

@@ -173,7 +173,10 @@ def _about_databases(seen: Mapping[str, Sequence[DependencyReport]]) -> Iterator
 
 
 def failing_database(service: str, error: str) -> Finding:
-    return database_failure(service, "database-fails", can_read=error in READABLE_ERRORS, fault=error)
+    finding = database_failure(service, "database-fails", can_read=error in READABLE_ERRORS, fault=error)
+    if error == dependency_health.WRONG_SCHEMA:
+        return replace(finding, next="onehall upgrade --check")
+    return finding
 
 
 def database_failure(service: str, code: str, *, can_read: bool, **values: str) -> Finding:

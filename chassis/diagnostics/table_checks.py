@@ -15,7 +15,6 @@ from typing import Final, TypeVar
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.database import Database, Session, set_timeouts
 from chassis.diagnostics import next_steps, waiting_events
 from chassis.diagnostics.finding_records import to_record
@@ -23,7 +22,6 @@ from chassis.diagnostics.findings import Finding, State, without_repeats
 from chassis.domain.responses.diagnostics import FindingRecord
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable
-from onehall.contracts.release import GATED_SERVICES, VERSION
 
 log = logging.getLogger(__name__)
 
@@ -92,10 +90,7 @@ class Inspection:
 
 def list_common(service: str) -> list[Check]:
     """Return the checks of the tables that the chassis keeps in this service's database."""
-    checks = [Check(partial(_check_events, service), Finding(State.UNSEEN, "events-unseen", {"service": service}))]
-    if service in GATED_SERVICES:
-        checks.append(Check(find_unfinished_upgrade))
-    return checks
+    return [Check(partial(_check_events, service), Finding(State.UNSEEN, "events-unseen", {"service": service}))]
 
 
 def _check_events(service: str, session: Session) -> list[Finding]:
@@ -119,12 +114,6 @@ def _find_late_events(service: str, session: Session) -> list[Finding]:
         elif finding.state == State.WRONG:
             late.append(finding)
     return late
-
-
-def find_unfinished_upgrade(session: Session) -> list[Finding]:
-    if feature_gates.is_finished(session, VERSION):
-        return []
-    return [Finding(State.NOTE, "upgrade-unfinished", {"version": VERSION}, next="onehall upgrade finish")]
 
 
 def has_places_file(process: str, session: Session) -> bool:

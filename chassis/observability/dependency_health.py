@@ -32,6 +32,9 @@ SEALS = "seal service"
 BLOCKED = "accepts-no-messages"
 """The error code of a broker that has a memory or disk alarm."""
 
+WRONG_SCHEMA = "wrong-schema"
+"""The error code of a database that `chassis.db.schema_check` refuses."""
+
 STANDBY_MISSING = "standby-missing"
 """The error code of a database whose commits wait for a synchronous standby."""
 

@@ -15,7 +15,7 @@ from pika.adapters.utils.connection_workflow import AMQPConnectorException
 from pika.exceptions import AMQPError, ConnectionBlockedTimeout
 
 from chassis.config import settings
-from chassis.db import deadlines, startup_log
+from chassis.db import deadlines, schema_check, startup_log
 from chassis.db.postgres import error_code_of
 from chassis.observability import dependency_health, http_server, logs, metrics, statusz, tracing
 from chassis.relay.maintenance import Maintenance
@@ -153,6 +153,7 @@ def main() -> None:
     logs.configure(f"relay-{source}")
     configuration = settings.load(RelaySettings)
     deadlines.enforce()
+    schema_check.enforce(source)
     startup_log.record_start(RelaySettings, source)
     relay = Relay(source, configuration, settings.database_url(source))
     signal.signal(signal.SIGTERM, lambda *_: relay.stop())

@@ -55,7 +55,7 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
         from nameko.runners import ServiceRunner
 
         from chassis.config import settings
-        from chassis.db import deadlines, startup_log
+        from chassis.db import deadlines, schema_check, startup_log
         from chassis.observability import logs, tracing
 
         deadlines.enforce(_wait_for_socket)
@@ -63,6 +63,7 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
         service = getattr(importlib.import_module(module), name)
     logs.configure(service.name)
     configuration = settings.load(service.settings_class)
+    schema_check.enforce(service.name)
     startup_log.record_start(service.settings_class, service.name)
     runner = ServiceRunner(
         {

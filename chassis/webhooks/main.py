@@ -12,7 +12,7 @@ import time
 import psycopg2
 
 from chassis.config import settings
-from chassis.db import deadlines, startup_log
+from chassis.db import deadlines, schema_check, startup_log
 from chassis.db.postgres import error_code_of
 from chassis.observability import dependency_health, http_server, logs, metrics, tracing
 from chassis.util.async_wait import wait_with_timeout
@@ -134,6 +134,7 @@ def main() -> None:
     logs.configure(f"webhooks-{source}")
     configuration = settings.load(WebhookSettings)
     deadlines.enforce()
+    schema_check.enforce(source)
     startup_log.record_start(WebhookSettings, source)
     with tracing.exporting(f"webhooks-{source}"):
         asyncio.run(run(source, settings.database_url(source), configuration))

@@ -2,31 +2,49 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 import click
+import psycopg2
 
 from chassis.config import settings
 from cli.upgrade.checks import require_upgradable
-from cli.upgrade.steps import Status, read_status, run_upgrade
+from cli.upgrade.exclusive_access import exclusive_access
+from cli.upgrade.status import Status, read_status
+from cli.upgrade.steps import run_upgrade
+from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.release import VERSION
+from onehall.contracts.topology import SERVICES
 
 
 @click.command()
 @click.option("--check", "only_checks", is_flag=True, help="Check settings, keys and disk space, and change nothing.")
 @click.option("--status", "only_status", is_flag=True, help="Print `current`, `due`, or `begun` after a crash.")
-def upgrade(only_checks: bool, only_status: bool) -> None:
+@click.option("--free-bytes", type=click.IntRange(0), help="The free space on the database server's disk.")
+def upgrade(only_checks: bool, only_status: bool, free_bytes: int | None) -> None:
     """Convert the stopped platform's databases to this release.
 
     Stop all processes and back up first. After a crash, run it again: it continues where it was.
     """
     settings.load_local_environment()
-    if only_status:
-        click.echo(read_status())
-        return
-    require_upgradable()
-    if only_checks:
-        click.echo(f"Nothing stands in the way of the upgrade to {VERSION}.")
-    elif read_status() is Status.CURRENT:
+    urls = {service: settings.database_url(service) for service in SERVICES}
+    try:
+        if only_status:
+            click.echo(read_status(urls))
+            return
+        require_upgradable(urls, free_bytes)
+        if only_checks:
+            click.echo(f"Nothing stands in the way of the upgrade to {VERSION}.")
+        else:
+            _upgrade(urls)
+    except psycopg2.OperationalError as error:
+        raise ServiceUnavailable("database") from error
+
+
+def _upgrade(urls: Mapping[str, str]) -> None:
+    if read_status(urls) is Status.CURRENT:
         click.echo(f"nothing changed: the databases are those of {VERSION} already")
-    else:
-        run_upgrade()
-        click.echo(f"The databases are upgraded to {VERSION}. Start the platform.")
+        return
+    with exclusive_access(urls):
+        run_upgrade(urls)
+    click.echo(f"The databases are upgraded to {VERSION}.")

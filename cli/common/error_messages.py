@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from cli.common.outage_messages import is_of_another_release, unavailable
+from chassis.db.schema_check import WrongSchema
+from cli.common.outage_messages import unavailable
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, ServiceError, ServiceUnavailable, UsernameTaken
 
 
@@ -11,11 +12,8 @@ def describe_error(error: Exception) -> str | None:
     if isinstance(error, ServiceError):
         # the notes are suggestions (`cli.common.suggestions`)
         return _error_message(error) + "".join(getattr(error, "__notes__", ()))
-    if is_of_another_release(error):
-        return (
-            "the database belongs to another release than this command: run `python -m chassis.migrate`"
-            " (docs/operate/install/upgrade.md)"
-        )
+    if isinstance(error, WrongSchema):
+        return str(error)
     return None
 
 

@@ -6,6 +6,7 @@ import os
 import shutil
 
 from chassis.db.postgres import error_code_of
+from chassis.db.schema_check import WrongSchema
 from chassis.util.state_folder import state_folder
 from onehall.contracts.errors import ServiceUnavailable
 
@@ -19,19 +20,12 @@ FULL_BYTES = 20_000_000
 """If the disk has less free space than this, PostgreSQL can neither write nor start."""
 
 
-_UNKNOWN_TABLE, _UNKNOWN_COLUMN = "42P01", "42703"
-
-
-def is_of_another_release(error: Exception) -> bool:
-    """Return whether the database does not fit this release. This is so if the error says that a table or a column is
-    missing."""
-    return getattr(getattr(error, "orig", None), "pgcode", None) in (_UNKNOWN_TABLE, _UNKNOWN_COLUMN)
-
-
 def unavailable(error: ServiceUnavailable) -> str:
     server = error.args[0]
     if type(error.__cause__).__name__ == "ProbableAuthenticationError":
         return f"the {server} refuses the account in AMQP_URI"
+    if isinstance(cause := getattr(error.__cause__, "orig", None), WrongSchema):
+        return str(cause)
     if why := _WHY.get(error_code_of(error)):
         return f"the {server} {why}; `onehall doctor` shows the effects"
     if os.environ.get("ONEHALL_ENVIRONMENT") == "local" and shutil.disk_usage(state_folder()).free < FULL_BYTES:

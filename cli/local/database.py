@@ -85,11 +85,21 @@ def install_copy(state: State, copy: Path) -> Path:
     new = state.database / "new"
     shutil.rmtree(new, ignore_errors=True)
     base_backup.copy(copy, new)
-    for folder, _, files in os.walk(new):
+    _chown_all(new)
+    return new.rename(_data(state))
+
+
+def copy_stopped(state: State, target: State) -> None:
+    """Copy the data of a server that is not running into another state folder."""
+    shutil.copytree(state.database, target.database)
+    _chown_all(target.database)
+
+
+def _chown_all(top: Path) -> None:
+    for folder, _, files in os.walk(top):
         _chown_to_server(Path(folder))
         for name in files:
             _chown_to_server(Path(folder) / name)
-    return new.rename(_data(state))
 
 
 def _locale_of(version: int) -> list[str]:

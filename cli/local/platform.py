@@ -40,6 +40,7 @@ from cli.local.supervisor_config import (
     before_broker,
     supervisor_configuration,
 )
+from cli.local.upgrade import BackupNeeded, LocalUpgrade
 from onehall.contracts import broker_accounts
 from onehall.contracts.topology import SERVICES
 
@@ -104,6 +105,11 @@ class Platform:
         return make_environment(self.state, self.ports, self.secret, self._given)
 
     @property
+    def command_environment(self) -> dict[str, str]:
+        """The environment of a command that is run for this platform."""
+        return dict(os.environ) | self._settings | self.environment
+
+    @property
     def programs(self) -> list[Program]:
         """All programs of this platform, in the order in which they start, with the environment variables that each one
         gets."""
@@ -129,6 +135,10 @@ class Platform:
         return all_programs(self.state, self.ports, self.replicas, self._given, is_demo=self.is_demo)
 
     @property
+    def _upgrade(self) -> LocalUpgrade:
+        return LocalUpgrade(self)
+
+    @property
     def _supervisor(self) -> Supervisor:
         return Supervisor(self.state, self.secret["supervisor"])
 
@@ -139,7 +149,10 @@ class Platform:
 
     def up(self) -> bool:
         """Start the platform, and return when every process can work. The result is False if the platform ran already,
-        and True if this call has started it. If a process cannot start, stop all of them and raise `Failure`."""
+        and True if this call has started it. If a process cannot start, stop all of them and raise `Failure`.
+
+        The databases of an earlier release are upgraded first, and a platform that runs on them is stopped for that.
+        """
         with self._starting() as begun_here:
             misplaced_files.move_home(self.state)
             self._start_servers()
@@ -169,6 +182,9 @@ class Platform:
             self._await_broker()
 
     def migrate(self) -> None:
+        """Upgrade the databases of an earlier release, and create the tables of new ones."""
+        if self._upgrade.is_needed():
+            self._upgrade.run()
         with self.stopwatch.phase("databases migrated"):
             self._run("migrate", ["chassis.migrate"], "the databases cannot be migrated; read {log}")
 
@@ -263,11 +279,17 @@ class Platform:
         """Start supervisor if the platform does not run, and yield whether this was necessary. If the code in this
         context raises an error, stop what was started here."""
         with self.locked():
+            if self.is_running() and self._upgrade.is_needed():
+                self._upgrade.check()
+                self.print_line("stopping for the upgrade")
+                self._supervisor.shut_down()
             begun_here = not self.is_running()
             try:
                 if begun_here:
                     self._launch()
                 yield begun_here
+            except BackupNeeded:
+                raise
             except BaseException:
                 if begun_here:
                     self._supervisor.shut_down()
@@ -363,7 +385,7 @@ class Platform:
             done = subprocess.run(
                 [sys.executable, "-m", *module],
                 cwd=ROOT,
-                env=dict(os.environ) | self._settings | self.environment,
+                env=self.command_environment,
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.PIPE if is_secret else output,
                 stderr=output,

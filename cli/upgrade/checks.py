@@ -2,23 +2,79 @@
 
 from __future__ import annotations
 
+import shutil
+from collections.abc import Mapping
+from contextlib import closing
+from typing import Final
+
 import click
+import psycopg2
 
-from chassis.config.settings import database_url
+from chassis.config import settings
+from chassis.db import postgres
 from chassis.db.schema_check import read_schema
-from onehall.contracts.release import VERSION
-from onehall.contracts.topology import SERVICES
+from chassis.domain.deadline_settings import DeadlineSettings
+from chassis.util.state_folder import state_folder
+from cli.common.settings_and_databases import operator_settings
+from cli.upgrade.status import Status, read_status
+from gateway.files.settings import FileSettings
+
+_GB: Final = 1e9
 
 
-def require_upgradable() -> None:
-    """Raise `ClickException` with what the operator must do first."""
-    _require_no_later_release()
+def require_upgradable(urls: Mapping[str, str], free_bytes: int | None) -> None:
+    """Raise `ClickException` with what the operator must do first. `free_bytes` is the free space on the database
+    server's disk, if the operator has given it: PostgreSQL does not tell it."""
+    _require_settings()
+    for service, url in urls.items():
+        _require_database(service, url)
+    # an upgrade that has begun has used a part of the space already
+    if read_status(urls) is Status.DUE:
+        _require_space(urls, free_bytes)
 
 
-def _require_no_later_release() -> None:
-    for service in SERVICES:
-        if read_schema(service, database_url(service)).is_newer:
-            raise click.ClickException(
-                f"nothing changed: the database of {service} belongs to a later release than {VERSION}."
-                " Install that release, or restore the backup from before its upgrade"
-            )
+def _require_settings() -> None:
+    """Load now what the conversions will load, so that a wrong setting shows while the old release still runs."""
+    operator_settings()
+    settings.load(DeadlineSettings)
+    settings.load(FileSettings)
+
+
+def _require_database(service: str, url: str) -> None:
+    variable = f"ONEHALL_{service.upper()}_DATABASE_URL"
+    try:
+        postgres.connect(url, "upgrade-check").close()
+    except psycopg2.Error as error:
+        cause = str(error).strip().partition("\n")[0]
+        raise click.ClickException(f"nothing changed: the database in {variable} cannot be written: {cause}") from None
+    schema = read_schema(service, url)
+    if schema.is_empty:
+        raise click.ClickException(
+            f"nothing changed: the database in {variable} is empty. Check that setting. A new platform needs no upgrade"
+        )
+    if schema.is_newer:
+        raise click.ClickException(f"nothing changed: {schema.describe_mismatch()}")
+
+
+def _require_space(urls: Mapping[str, str], free_bytes: int | None) -> None:
+    """A converted table holds its old and its new rows, and `VACUUM FULL` then writes it once more. Only some tables
+    are converted, so the size of all databases is enough."""
+    needed = sum(map(_measure_database, urls.values()))
+    if free_bytes is None and operator_settings().environment == "local":
+        # `onehall up` keeps a copy on the same disk
+        needed *= 2
+        free_bytes = shutil.disk_usage(state_folder()).free
+    if free_bytes is None:
+        click.echo(f"Make sure that {needed / _GB:.1f} GB are free on the database server's disk.")
+    elif free_bytes < needed:
+        raise click.ClickException(
+            f"nothing changed: the upgrade needs {needed / _GB:.2f} GB on the database server's disk, but only"
+            f" {free_bytes / _GB:.2f} GB are free. Free some space, and run this again"
+        )
+
+
+def _measure_database(url: str) -> int:
+    with closing(psycopg2.connect(url, **postgres.TCP_TIMEOUTS)) as connection, connection.cursor() as cursor:
+        cursor.execute("SELECT pg_database_size(current_database())")
+        ((size,),) = cursor.fetchall()
+    return int(size)

@@ -1,34 +1,28 @@
-"""Runs the conversions that migrations have requested, and removes the plain text that they leave in dead rows."""
+"""Runs the conversions that migrations have requested."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import closing
 from dataclasses import dataclass
 from typing import Final
 
 import click
-import psycopg2
 from sqlalchemy import text
 
 from chassis.db.database import Database, Session, set_timeouts
-from chassis.db.postgres import DISABLE_TIMEOUTS
 from cli.common.progress import Progress
 from cli.upgrade.conversion import Batch, Conversion
 from cli.upgrade.order import CONVERSIONS
+from cli.upgrade.plaintext_removal import mark_for_rewrite
 
 _STATEMENT_SECONDS: Final = 3600
 """Nobody waits for a response, and counting the rows of a large table takes longer than a request may."""
 
-_FIND: Final = text(
-    "SELECT cursor, converted, unreadable, converted_at IS NOT NULL FROM conversions"
-    " WHERE name = :name AND finished_at IS NULL"
-)
+_FIND: Final = text("SELECT cursor, converted, unreadable FROM conversions WHERE name = :name AND finished_at IS NULL")
 _ADVANCE: Final = text(
     "UPDATE conversions SET cursor = :cursor, converted = converted + :converted, unreadable = unreadable + :unreadable"
     " WHERE name = :name"
 )
-_MARK_CONVERTED: Final = text("UPDATE conversions SET converted_at = now() WHERE name = :name")
 _FINISH: Final = text("UPDATE conversions SET finished_at = now() WHERE name = :name")
 
 
@@ -39,30 +33,14 @@ class _Request:
     cursor: str
     converted: int
     unreadable: int
-    is_converted: bool
 
 
 def run_conversions(databases: Mapping[str, Database]) -> None:
-    """Run the pending conversions. Each stays pending until its tables are vacuumed, so a crash cannot skip that."""
-    pending = []
-    plain_tables: dict[str, set[str]] = {service: set() for service in databases}
     for conversion in CONVERSIONS:
         database = databases[conversion.service]
-        request = _find_request(database, conversion.name)
-        if request is None:
-            continue
-        if not request.is_converted:
+        if request := _find_request(database, conversion.name):
             _convert(conversion(database), request)
-        _report(conversion.name, request)
-        pending.append(conversion)
-        if request.converted:
-            plain_tables[conversion.service].update(conversion.plain_tables)
-    for service, tables in plain_tables.items():
-        for table in sorted(tables):
-            vacuum(databases[service], table)
-    for conversion in pending:
-        with databases[conversion.service].transaction() as session:
-            session.execute(_FINISH, {"name": conversion.name})
+            _report(conversion.name, request)
 
 
 def _find_request(database: Database, name: str) -> _Request | None:
@@ -97,15 +75,17 @@ def _commit_batch(conversion: Conversion, cursor: str) -> Batch | None:
         set_timeouts(session, statement_seconds=_STATEMENT_SECONDS)
         batch = conversion.convert_batch(session, cursor)
         if batch is None:
-            session.execute(_MARK_CONVERTED, {"name": conversion.name})
+            session.execute(_FINISH, {"name": conversion.name})
         else:
-            _advance(session, conversion.name, batch)
+            _advance(session, conversion, batch)
     return batch
 
 
-def _advance(session: Session, name: str, batch: Batch) -> None:
+def _advance(session: Session, conversion: Conversion, batch: Batch) -> None:
     counts = {"converted": batch.converted, "unreadable": len(batch.unreadable)}
-    session.execute(_ADVANCE, {"name": name, "cursor": batch.cursor, **counts})
+    session.execute(_ADVANCE, {"name": conversion.name, "cursor": batch.cursor, **counts})
+    if batch.converted and conversion.plain_tables:
+        mark_for_rewrite(session, conversion.plain_tables)
 
 
 def _report(name: str, request: _Request) -> None:
@@ -113,12 +93,3 @@ def _report(name: str, request: _Request) -> None:
     if request.unreadable:
         line += f", {request.unreadable:,} skipped as unreadable"
     click.echo(line)
-
-
-def vacuum(database: Database, table: str) -> None:
-    """Rewrite a table without its dead rows. The planner's statistics hold sample values, so they are renewed, too."""
-    with Progress(f"rewriting the table {table}"), closing(psycopg2.connect(database.url)) as connection:
-        connection.autocommit = True
-        with connection.cursor() as cursor:
-            cursor.execute(DISABLE_TIMEOUTS)
-            cursor.execute(f"VACUUM (FULL, ANALYZE) {table}")

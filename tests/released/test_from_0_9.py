@@ -267,8 +267,6 @@ def test_the_operator_sees_which_release_runs(platform: Platform) -> None:
     lines = json.loads(call_command(platform.environment, "doctor", "--json")[1])["lines"]
     running = {line["what"]: (line["version"], line["commit"]) for line in lines if line["code"] == "process-runs"}
     assert running == dict.fromkeys(PROCESSES, (VERSION, commit()))
-    (reminder,) = (line for line in lines if line["code"] == "upgrade-unfinished")
-    assert reminder["next"].endswith("onehall upgrade finish")
     assert f"version {VERSION}, commit {commit()}" in next(
         line["says"] for line in lines if line["what"] == "this command"
     )

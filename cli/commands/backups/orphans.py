@@ -17,7 +17,7 @@ import click
 from pydantic import ValidationError
 
 from chassis.config import settings
-from chassis.migrate import is_current
+from chassis.db.schema_check import read_schema
 from chassis.util import clock
 from cli.commands.backups import queries
 from cli.commands.backups.completeness import Completeness
@@ -96,7 +96,7 @@ def _require_one_platform(connect: queries.Connect) -> None:
         # `connect` has the better message for a database that is down
         connect(service).close()
         # a later release may name files in tables that we do not know
-        if not is_current(service):
+        if not read_schema(service, settings.database_url(service)).is_current:
             message = translate("the database of {service} is empty, or of another release. Nothing was deleted")
             raise click.ClickException(message.format(service=service))
     for service in _READERS_WITH_FILES:

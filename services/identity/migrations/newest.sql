@@ -321,7 +321,6 @@ CREATE TABLE conversions (
     cursor text DEFAULT ''::text NOT NULL,
     converted bigint DEFAULT 0 NOT NULL,
     unreadable bigint DEFAULT 0 NOT NULL,
-    converted_at timestamp with time zone,
     finished_at timestamp with time zone
 );
 

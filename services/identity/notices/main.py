@@ -6,7 +6,7 @@ from __future__ import annotations
 import asyncio
 
 from chassis.config import settings
-from chassis.db import deadlines, startup_log
+from chassis.db import deadlines, schema_check, startup_log
 from chassis.db.database import Database, Session
 from chassis.db.pg_listener import Listener
 from chassis.observability import logs, tracing
@@ -60,6 +60,7 @@ def main() -> None:
     logs.configure("logout-identity")
     configuration = settings.load(NoticeSettings)
     deadlines.enforce()
+    schema_check.enforce("identity")
     startup_log.record_start(NoticeSettings, "identity")
     with tracing.exporting("logout-identity"):
         asyncio.run(run(Database(settings.database_url("identity"), _CONNECTIONS), configuration))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from chassis.config import settings
-from chassis.db import deadlines, startup_log
+from chassis.db import deadlines, schema_check, startup_log
 from chassis.db.database import Database
 from chassis.db.pg_listener import Listener
 from chassis.domain.city_replica import COPY
@@ -104,6 +104,7 @@ def main() -> None:
     logs.configure("sender-notify")
     configuration = settings.load(SenderSettings)
     deadlines.enforce()
+    schema_check.enforce("notify")
     startup_log.record_start(SenderSettings, "notify")
     with tracing.exporting("sender-notify"):
         asyncio.run(run(Database(settings.database_url("notify"), _CONNECTIONS), configuration))

@@ -7,7 +7,7 @@ from functools import partial
 
 from chassis.config import settings
 from chassis.crypto.key_ids import ids_of
-from chassis.db import deadlines, startup_log
+from chassis.db import deadlines, schema_check, startup_log
 from chassis.db.database import Database, Session
 from chassis.db.pg_listener import Listener
 from chassis.keys import service_key
@@ -56,6 +56,7 @@ def main() -> None:
     logs.configure("registries-cases")
     configuration = settings.load(RegistrySettings)
     deadlines.enforce()
+    schema_check.enforce("cases")
     service_key.require_at_start("cases", ids_of(configuration.cases_key, configuration.other_cases_key))
     startup_log.record_start(RegistrySettings, "cases")
     with tracing.exporting("registries-cases"):

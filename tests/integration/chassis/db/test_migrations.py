@@ -1,4 +1,4 @@
-"""Databases are migrated while others use them, by several processes at once, and by releases of different age."""
+"""Databases are created and migrated, also by several processes at once, and after an interruption."""
 
 from __future__ import annotations
 
@@ -133,17 +133,35 @@ def schema(service: str) -> list[Any]:
     return [run_sql(migrating.database_url(service), part) for part in (COLUMNS, CONSTRAINTS, INDEXES)]
 
 
-@pytest.mark.parametrize("service", SERVICES)
-def test_a_database_of_a_later_release_stays_as_it_is(
-    service: str, empty: Empty, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+@pytest.mark.parametrize(
+    ("change", "advice"),
+    [
+        ("UPDATE alembic_version SET version_num = '0004'", "earlier release.*`onehall upgrade`"),
+        ("UPDATE alembic_version SET version_num = '9999'", "later release.*restore the backup"),
+        ("INSERT INTO conversions (name) VALUES ('upgrade')", "`onehall upgrade` again"),
+    ],
+    ids=["earlier", "later", "pending"],
+)
+def test_the_job_refuses_a_database_of_another_release_and_creates_no_other(
+    change: str, advice: str, empty: Empty, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    url = empty(service)
-    migrate(service)
-    run_sql(url, "UPDATE alembic_version SET version_num = '9999'")
-    monkeypatch.setattr("sys.argv", ["chassis.migrate", service])
+    rating, notify = empty("rating"), empty("notify")
+    migrate("notify")
+    run_sql(notify, change)
+    monkeypatch.setattr("sys.argv", ["chassis.migrate", "rating", "notify"])
+    with pytest.raises(SystemExit, match=advice):
+        migrating.main()
+    assert run_sql(rating, "SELECT to_regclass('alembic_version')") == [(None,)]
+
+
+def test_the_job_continues_a_creation_that_crashed_between_two_databases(
+    empty: Empty, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    rating, _ = empty("rating"), empty("notify")
+    migrate("notify")
+    monkeypatch.setattr("sys.argv", ["chassis.migrate", "notify", "rating"])
     migrating.main()
-    assert run_sql(url, "SELECT version_num FROM alembic_version") == [("9999",)]
-    assert f"{service}: of a later release" in capsys.readouterr().out
+    assert run_sql(rating, "SELECT count(*) FROM conversions") == [(0,)]
 
 
 def test_the_job_waits_for_a_database_server_that_starts_later(

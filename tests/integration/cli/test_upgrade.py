@@ -1,0 +1,244 @@
+"""`onehall upgrade` converts the databases of an earlier release. A refusal changes nothing, and after a crash in any
+step a second run gives the same data."""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, closing, contextmanager
+from dataclasses import dataclass
+from pkgutil import resolve_name
+from typing import Any
+
+import psycopg2
+import pytest
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from cli.local.environment import key_variables
+from cli.local.platform import Platform
+from cli.upgrade import runner
+from cli.upgrade.conversion import BATCH_SIZE, Batch, Conversion
+from cli.upgrade.exclusive_access import exclusive_access
+from onehall.contracts.release import VERSION
+from onehall.contracts.topology import SERVICES
+from tests.released.release_data import restore
+from tests.support.repository import ROOT
+from tests.support.servers.command_line import call_command, run_command
+from tests.support.servers.old_schemas import empty_database, new_database
+
+pytestmark = pytest.mark.slow
+
+WITH_PLAIN_TEXT = ROOT / "tests/released/0.7"
+
+STEPS = [
+    "cli.upgrade.steps.begin",
+    "chassis.migrate.upgrade",
+    "cli.upgrade.runner._advance",
+    "cli.upgrade.runner._commit_batch",
+    "cli.upgrade.steps.run_conversions",
+    "cli.upgrade.steps.rewrite_marked_tables",
+    "cli.upgrade.steps.publish_catalogue",
+    "cli.upgrade.steps.note_change",
+]
+"""The upgrade is killed when the first call of such a function has returned. Two of them are within a transaction."""
+
+KILLED_AFTER = """
+import os, pkgutil, signal, sys
+from cli.__main__ import dispatch
+
+module, _, name = sys.argv.pop().rpartition(".")
+step = pkgutil.resolve_name(f"{module}.{name}")
+
+def step_and_die(*arguments):
+    step(*arguments)
+    os.kill(os.getpid(), signal.SIGKILL)
+
+setattr(pkgutil.resolve_name(module), name, step_and_die)
+dispatch()
+"""
+
+# times, random ids and ciphertexts differ from run to run
+STABLE_COLUMNS = """
+    SELECT table_name, string_agg(
+        CASE WHEN data_type IN ('bytea', 'uuid', 'timestamp with time zone') OR column_name IN ('filenode', 'body')
+        THEN quote_ident(column_name) || ' IS NULL' ELSE quote_ident(column_name) END, ', ' ORDER BY column_name)
+    FROM information_schema.columns WHERE table_schema = 'public' GROUP BY table_name
+"""
+
+
+@dataclass(frozen=True)
+class City:
+    """Four databases that a test has to itself."""
+
+    urls: dict[str, str]
+    settings: dict[str, str]
+
+    @property
+    def environment(self) -> dict[str, str]:
+        return self.settings | {f"ONEHALL_{service.upper()}_DATABASE_URL": url for service, url in self.urls.items()}
+
+    def upgrade(self, *options: str) -> str:
+        return run_command(self.environment, "upgrade", *options)
+
+    def refuse(self, *options: str, **settings: str) -> str:
+        code, _, errors = call_command(self.environment | settings, "upgrade", *options)
+        assert code != 0
+        return errors
+
+    @property
+    def status(self) -> str:
+        return self.upgrade("--status").strip()
+
+    def sql(self, statement: str, service: str = "cases") -> Any:
+        with closing(psycopg2.connect(self.urls[service])) as connection, connection, connection.cursor() as cursor:
+            cursor.execute(statement)
+            return cursor.fetchall() if cursor.description else None
+
+    def read_data(self) -> dict[str, list[str]]:
+        data = {}
+        for service, url in self.urls.items():
+            with closing(psycopg2.connect(url)) as connection, connection.cursor() as cursor:
+                cursor.execute(STABLE_COLUMNS)
+                for table, columns in cursor.fetchall():
+                    cursor.execute(f"SELECT CAST(ROW({columns}) AS text) FROM {table} ORDER BY 1")  # noqa: S608
+                    data[f"{service}.{table}"] = cursor.fetchall()
+        return data
+
+
+@contextmanager
+def restore_old_city(servers: Platform) -> Iterator[City]:
+    keys = servers.secret | json.loads((WITH_PLAIN_TEXT / "keys.json").read_text())
+    settings = servers.environment | key_variables(keys) | {"ONEHALL_FILES_URL": f"file://{WITH_PLAIN_TEXT / 'files'}"}
+    with ExitStack() as stack:
+        urls = {service: stack.enter_context(empty_database(servers)) for service in SERVICES}
+        for service, url in urls.items():
+            restore(url, WITH_PLAIN_TEXT / f"{service}.sql.xz")
+        yield City(urls, settings)
+
+
+@pytest.fixture
+def old(servers: Platform) -> Iterator[City]:
+    with restore_old_city(servers) as city:
+        yield city
+
+
+@pytest.fixture
+def new(servers: Platform) -> Iterator[City]:
+    with ExitStack() as stack:
+        urls = {service: stack.enter_context(new_database(servers, service)) for service in SERVICES}
+        yield City(urls, servers.environment)
+
+
+@pytest.fixture(scope="module")
+def undisturbed(servers: Platform) -> dict[str, list[str]]:
+    with restore_old_city(servers) as city:
+        city.upgrade()
+        return city.read_data()
+
+
+class Killed(BaseException):
+    """No handler for errors runs, as when the process is killed."""
+
+
+def die_after(step: Callable[..., object]) -> Callable[..., None]:
+    def step_and_die(*arguments: object) -> None:
+        step(*arguments)
+        raise Killed
+
+    return step_and_die
+
+
+def test_an_upgrade_that_crashes_in_one_step_after_another_gives_the_same_data(
+    old: City, undisturbed: dict[str, list[str]]
+) -> None:
+    assert old.status == "due"
+    for step in STEPS:
+        with pytest.MonkeyPatch.context() as patch, pytest.raises(Killed):  # noqa: PT012
+            patch.setattr(step, die_after(resolve_name(step)))
+            old.upgrade()
+        assert old.status == "begun", step
+    old.upgrade()
+    assert old.status == "current"
+    assert old.read_data() == undisturbed
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("step", STEPS)
+def test_a_killed_upgrade_gives_the_same_data_on_the_second_run(
+    step: str, old: City, undisturbed: dict[str, list[str]]
+) -> None:
+    command = [sys.executable, "-c", KILLED_AFTER, "upgrade", step]
+    done = subprocess.run(command, cwd=ROOT, env=os.environ | old.environment, capture_output=True, check=False)
+    assert (done.returncode, old.status) == (-signal.SIGKILL, "begun"), done.stderr
+    old.upgrade()
+    assert old.status == "current"
+    assert old.read_data() == undisturbed
+
+
+def test_the_check_and_all_refusals_change_nothing(old: City, servers: Platform) -> None:
+    before = old.read_data()
+    with closing(psycopg2.connect(old.urls["notify"], application_name="onehall-relay")):
+        assert "Nothing stands in the way" in old.upgrade("--check")
+        assert "processes are connected to the databases of notify." in old.refuse()
+    with exclusive_access(old.urls):
+        assert "another `onehall upgrade` is running" in old.refuse()
+    assert "only 0.00 GB are free" in old.refuse("--free-bytes=1000")
+    old.refuse(ONEHALL_CALENDAR_FILE="/no/such/calendar.yaml")
+    with empty_database(servers) as mistaken:
+        assert "ONEHALL_RATING_DATABASE_URL is empty" in old.refuse(ONEHALL_RATING_DATABASE_URL=mistaken)
+    with new_database(servers, "notify") as later:
+        City({"notify": later}, {}).sql("UPDATE alembic_version SET version_num = '9999'", "notify")
+        assert "later release" in old.refuse(ONEHALL_NOTIFY_DATABASE_URL=later)
+    assert (old.status, old.read_data()) == ("due", before)
+
+
+def test_a_new_platform_needs_no_upgrade_until_a_release_comes_even_without_a_migration(new: City) -> None:
+    assert new.status == "current"
+    assert "nothing changed" in new.upgrade()
+
+    new.sql("UPDATE finished_releases SET version = '0.9.0'")
+    assert new.status == "due"
+    with closing(psycopg2.connect(new.urls["cases"], application_name="psql")):
+        new.upgrade()
+    assert new.status == "current"
+    assert new.sql("SELECT version FROM finished_releases ORDER BY finished_at") == [("0.9.0",), (VERSION,)]
+
+
+class Doubling(Conversion):
+    """Doubles the values of a table, which shows if a batch runs twice. It cannot read the row 7."""
+
+    name = "doubling"
+    service = "cases"
+    plain_tables = ("numbers",)
+
+    def convert_batch(self, session: Session, cursor: str) -> Batch | None:
+        found = text("SELECT id FROM numbers WHERE id > :after ORDER BY id LIMIT :most")
+        ids = session.execute(found, {"after": int(cursor or 0), "most": BATCH_SIZE}).scalars().all()
+        if not ids:
+            return None
+        doubled = text("UPDATE numbers SET value = 2 * value WHERE id = ANY (:ids) AND id <> 7")
+        return Batch(str(ids[-1]), session.execute(doubled, {"ids": ids}).rowcount, ["7"] if 7 in ids else [])
+
+
+def test_a_conversion_continues_at_its_cursor_skips_unreadable_rows_and_has_its_table_rewritten(
+    new: City, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(runner, "CONVERSIONS", [Doubling])
+    new.sql("CREATE TABLE numbers AS SELECT id, id AS value FROM generate_series(1, 450) AS id")
+    new.sql("INSERT INTO conversions (name) VALUES ('doubling')")
+    file = new.sql("SELECT pg_relation_filenode('numbers')")
+    for step in ("cli.upgrade.runner._commit_batch", "cli.upgrade.steps.run_conversions"):
+        with monkeypatch.context() as patch, pytest.raises(Killed):  # noqa: PT012
+            patch.setattr(step, die_after(resolve_name(step)))
+            new.upgrade()
+    assert new.sql("SELECT pg_relation_filenode('numbers')") == file
+
+    new.upgrade()
+    assert new.sql("SELECT id FROM numbers WHERE value <> 2 * id") == [(7,)]
+    assert new.sql("SELECT converted, unreadable FROM conversions") == [(449, 1)]
+    assert new.sql("SELECT pg_relation_filenode('numbers')") != file
