@@ -68,23 +68,14 @@ def first_supported(ui_locales: str) -> str | None:
 
 @lru_cache(maxsize=512)
 def _best(accept_language: str) -> str | None:
-    preferences = sorted(
-        (_parse_preference(part) for part in accept_language.split(",")), key=lambda preference: -preference[1]
-    )
-    for tag, quality in preferences:
-        language = _language_of(tag)
+    # imported here, because commands use the catalogues, too, and would wait for it
+    from werkzeug.http import parse_accept_header
+
+    for tag, quality in parse_accept_header(accept_language):
+        language = _language_of(tag.lower())
         if language and quality > 0:
             return language
     return None
-
-
-def _parse_preference(part: str) -> tuple[str, float]:
-    tag, _, parameter = part.partition(";")
-    try:
-        quality = float(parameter.strip().removeprefix("q=")) if parameter else 1.0
-    except ValueError:
-        quality = 0.0
-    return tag.strip().lower(), quality
 
 
 def _language_of(tag: str) -> str | None:
