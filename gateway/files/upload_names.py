@@ -3,9 +3,10 @@ ways."""
 
 from __future__ import annotations
 
-import binascii
 import re
 from collections.abc import Iterator
+from email.errors import HeaderParseError
+from email.header import decode_header
 from typing import Final
 from urllib.parse import unquote_to_bytes
 
@@ -19,9 +20,8 @@ _BLANK = re.compile(r"[\s\x80-\x9f]")
 # the value is in quotes, where a backslash escapes the next character, or it ends at the next semicolon
 _PARAMETER = re.compile(r';\s*([^\s=;]+)\s*=\s*("(?:[^"\\]|\\.)*"|[^;]*)', re.DOTALL)
 _ESCAPED = re.compile(r'\\(["\\])')
-_WORD = r"=\?([\w.:+-]+)(?:\*[\w-]*)?\?([bq])\?([^?]*)\?="
+_WORD = r"=\?[\w.:+*-]+\?[bq]\?[!->@-~ ]*\?="
 _WORDS = re.compile(rf"{_WORD}(?:\s*{_WORD})*", re.IGNORECASE)
-_ONE_WORD = re.compile(_WORD, re.IGNORECASE)
 _CONTINUED = re.compile(r"filename\*([0-9]{1,2})(\*?)")
 
 
@@ -101,21 +101,13 @@ def _plain(value: str) -> str:
 
 
 def _read_words(words: re.Match[str]) -> str:
-    """Decode adjacent encoded words, such as `=?utf-8?B?...?=`. A character may be split between two words of one
-    charset, so their bytes are joined first."""
-    runs: list[tuple[str, bytes]] = []
-    for charset, encoding, written in _ONE_WORD.findall(words[0]):
-        try:
-            read = binascii.a2b_qp(written, header=True) if encoding in "qQ" else binascii.a2b_base64(written + "==")
-        except binascii.Error:
-            read = b""
-        if written and not read:
-            # the text only looks like encoded words
-            return words[0]
-        if runs and runs[-1][0] == charset.lower():
-            read = runs.pop()[1] + read
-        runs.append((charset.lower(), read))
-    return "".join(_decoded(read, charset) or decode_name(read) for charset, read in runs)
+    """Decode adjacent encoded words, such as `=?utf-8?B?...?=`."""
+    try:
+        runs = decode_header(words[0])
+    except HeaderParseError:
+        return words[0]
+    # what decodes to nothing only looks like encoded words
+    return "".join(_decoded(read, charset or "") or decode_name(read) for read, charset in runs) or words[0]
 
 
 def _decoded(written: bytes, charset: str) -> str | None:
