@@ -19,7 +19,6 @@ from gateway.web.state import get_state
 from onehall.contracts.actors import (
     ARCHIVE_SCOPE,
     FILE_SCOPE,
-    PAGE_CLIENTS,
     RECORDS_SCOPE,
     TICKETS_SCOPE,
     WORK_SCOPE,
@@ -81,7 +80,7 @@ async def get_archivist(request: Request, _: Documented) -> Actor:
 async def get_record_reader(request: Request, _: Documented) -> Actor:
     """Return the actor if their client has the scope `records`, or is one of the platform's four channels."""
     actor = await _actor_of(request)
-    if not (actor.has_scope(RECORDS_SCOPE) or (actor.client in PAGE_CLIENTS and actor.has_scope("cases"))):
+    if not (actor.has_scope(RECORDS_SCOPE) or (actor.is_page and actor.has_scope("cases"))):
         raise InsufficientScope(RECORDS_SCOPE)
     return actor
 

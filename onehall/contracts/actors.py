@@ -167,6 +167,11 @@ class Actor:
         return has_registered_itself(self.client)
 
     @property
+    def is_page(self) -> bool:
+        """Whether the request comes from the platform's own pages, which prefill and ask more than the API."""
+        return self.client in PAGE_CLIENTS
+
+    @property
     def is_case_system(self) -> bool:
         """Whether the request comes from a department's own case system, which works on the cases that are assigned to
         it. Its client id (`subject`) is then the assignee."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from typing import Literal
 
-from onehall.contracts.actors import IN_PERSON, PAGE_CLIENTS, RECORDS_SCOPE, Actor
+from onehall.contracts.actors import IN_PERSON, RECORDS_SCOPE, Actor
 
 RecordRefusal = Literal["client", "company", "agent", "card", "level"]
 """Why a record is not shown.
@@ -40,7 +40,7 @@ def find_record_refusal(actor: Actor) -> RecordRefusal | None:
 def _is_client_allowed(actor: Actor) -> bool:
     if actor.subject in ("", actor.client) or actor.program is not None or actor.is_of_stranger:
         return False
-    return actor.client in PAGE_CLIENTS or actor.has_scope(RECORDS_SCOPE)
+    return actor.is_page or actor.has_scope(RECORDS_SCOPE)
 
 
 def _find_counter_refusal(actor: Actor) -> RecordRefusal | None:

@@ -17,6 +17,7 @@ from services.cases.casework.consultations import commands as consultations
 from services.cases.casework.reminders import commands as reminders
 from services.cases.casework.step_records.commands import require_record
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core import handler_id_masking, protected_answers, store
 from services.cases.core.form_versions.commands import save_corrected
 from services.cases.core.handling import (
@@ -79,7 +80,7 @@ def act_on_case(
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     item = tx.item(case.item, case.item_version)
     form = _with_licence_choice(tx, item, case, _unmasked(tx, item, case, form))
-    knows_forms = bool(parsed.confirmations) or online_forms.is_on_pages(tx.actor)
+    knows_forms = bool(parsed.confirmations) or tx.actor.is_page
     if item.has_omissible_questions and isinstance(form, dict) and not knows_forms:
         form = online_forms.keep_unknown_answers(item.form, store.load_form(tx, number), form)
     assignable_officers.remember(tx)
@@ -151,11 +152,11 @@ def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> o
 
 
 def _with_licence_choice(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:
-    """A program that corrects a form without naming a licence leaves the choice as it is."""
-    if form is None or not held_licence.is_in(item.description):
+    """A correction that names no licence leaves the choice as it is."""
+    if not isinstance(form, dict) or licence_choices.find_effect(item, form) not in ACTS_ON_HELD:
         return form
-    chosen = store.load_form(tx, case.number).get(held_licence.QUESTION, held_licence.PAPER)
-    return licence_choices.add_default(tx.actor, item, form, chosen)
+    chosen = store.load_form(tx, case.number).get(held_licence.QUESTION)
+    return form if chosen is None else {held_licence.QUESTION: chosen} | form
 
 
 def _answers_with_rows(tx: Transaction, item: ServiceItem, case: Case, corrected: object) -> dict[str, Any]:

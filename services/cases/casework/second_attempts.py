@@ -12,7 +12,6 @@ from onehall.contracts.errors import NotPermitted
 from services.cases.core import store
 from services.cases.core.route_check import require_route
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.licences.choices import is_page
 from services.cases.rules.workflow import correction_history, roles
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.requested_names import list_requested
@@ -40,7 +39,7 @@ def has_ended_unapproved(case: Case) -> bool:
 def may_apply_again(tx: Transaction, case: Case) -> bool:
     """Return whether the actor can begin from this case once it `has_ended_unapproved`."""
     actor = tx.actor
-    if actor.subject != case.applicant or not is_page(actor) or actor.channel == "kiosk":
+    if actor.subject != case.applicant or not actor.is_page or actor.channel == "kiosk":
         return False
     if case.joint or case.partner or case.reopened_at or case.item not in tx.catalogue:
         return False

@@ -20,7 +20,6 @@ from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.declarations.domain import require_declarable
 from services.cases.documents.evidence.fetchable_documents import require_consents
 from services.cases.documents.for_whom import answer as for_whom_answer
-from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.application_payload import Application
 from services.cases.filing.idempotency import digest_of, require_key
 from services.cases.rules import online_forms, validation
@@ -70,7 +69,7 @@ def _prepared(
 ) -> Filing:
     offered = require_offered(catalogue, applicant, application, begun, is_joint=False)
     is_foreign = cross_region.is_foreign(offered, applicant.counter, places)
-    form = validation.as_filed(licence_choices.add_default(applicant, offered, application.form), offered.validator)
+    form = validation.as_filed(application.form, offered.validator)
     omissible = online_forms.list_unknown_additions(offered.form, form, applicant)
     if offered.online_forms and application.confirmations is None:
         omissible |= online_forms.list_omissible(offered.form, form) - offered.added_questions

@@ -30,7 +30,6 @@ from services.cases.core.views import case_view, unused_view
 from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.declarations.domain import require_codes
 from services.cases.documents.for_whom import answer as for_whom_answer
-from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.application_payload import Application
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles
@@ -102,7 +101,7 @@ def is_repeat(tx: Transaction, application: Application, filed: Case | JointCase
     """
     item = tx.item(filed.item, filed.item_version)
     validator = item.validator
-    normalized = validation.as_filed(licence_choices.add_default(tx.actor, item, application.form), validator)
+    normalized = validation.as_filed(application.form, validator)
     named, declared = attachment_rules.require_named(application.documents), require_codes(application.declarations)
     return digest == digest_of(
         application.item,

@@ -26,7 +26,6 @@ from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.store import load_many_to_show
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
-from services.cases.documents.results.licences.choices import is_page
 from services.cases.lists.number_search import find_cases
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles, states
@@ -119,7 +118,7 @@ def list_cases_of(
 def _find_naming(tx: Transaction, reference: str | None, values: dict[str, Any]) -> list[str]:
     """Cases of releases up to 0.8 have only the hashes of holders, so each candidate's own answers decide."""
     document = identity_documents.recognized(reference or "")
-    if document is None or not is_page(tx.actor):
+    if document is None or not tx.actor.is_page:
         return []
     _, id_number = document
     hashes = tx.ciphers.answers.hashes(named_people.make_text(id_number))

@@ -1,7 +1,7 @@
 """Tells a form that is filled in online from the same form on the office's blank.
 
-API clients that were written before a form was marked upload the blank, and know none of its questions. Neither
-do they know the questions that a department has added to an imported guide.
+An editor can mark a form, or add questions to an imported guide, at any time. An API client does not know these
+questions, so it may upload the blank and leave added questions unanswered. The officer sees both.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from typing import Any, Final
 
 from chassis.domain.question_kinds import REPLACED_BY
-from onehall.contracts.actors import PAGE_CLIENTS, Actor
+from onehall.contracts.actors import Actor
 from onehall.contracts.questions import Document, Form
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.states import COUNTER
@@ -18,10 +18,6 @@ from services.cases.rules.workflow.states import COUNTER
 ADDED: Final = "x-added"
 """The keyword of a question or a granted field that a department has added. Programs may file without its answer."""
 KEYS: Final = ("filled_online", "statement", "questions", "signed_on_paper", "layout")
-
-
-def is_on_pages(actor: Actor) -> bool:
-    return actor.client in PAGE_CLIENTS
 
 
 def may_confirm(actor: Actor, assurance: int) -> bool:
@@ -36,7 +32,7 @@ def list_added(form: Form) -> set[str]:
 def list_unknown_additions(form: Form, answers: object, actor: Actor) -> set[str]:
     """Return the added questions that a new application may lack, because its client does not know them."""
     added = list_added(form)
-    if not added or is_on_pages(actor):
+    if not added or actor.is_page:
         return set()
     return added & list_omissible(form, answers)
 
@@ -66,7 +62,7 @@ def is_left_blank(document: Document, form: Form, answers: Mapping[str, Any]) ->
 def is_printed_from(document: Document, form: Form, answers: Mapping[str, Any], actor: Actor) -> bool:
     """Return whether the form's paper is a print of these answers. If it needs no answer of its own, only the client
     tells."""
-    return is_answered(document, form, answers) or (is_on_pages(actor) and not is_left_blank(document, form, answers))
+    return is_answered(document, form, answers) or (actor.is_page and not is_left_blank(document, form, answers))
 
 
 def list_omissible(form: Form, answers: object, confirmed: Collection[str] = ()) -> set[str]:

@@ -14,7 +14,7 @@ from services.cases.core.store import load_form
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.access import UploadTarget
 from services.cases.documents.attachments.domain import Attachment
-from services.cases.rules.online_forms import is_left_blank, is_on_pages, may_confirm
+from services.cases.rules.online_forms import is_left_blank, may_confirm
 
 
 def is_private_document(tx: Transaction, target: UploadTarget, code: object) -> bool:
@@ -40,7 +40,7 @@ def _is_personal_print(tx: Transaction, target: UploadTarget, item: ServiceItem,
     form = next((form for form in item.online_forms if form.code == code), None)
     if form is None or not any(question.schema.get(MARK) in OF_AGENT for question in item.form.questions.values()):
         return False
-    if is_on_pages(tx.actor):
+    if tx.actor.is_page:
         return True
     if target.number:
         return not is_left_blank(form, item.form, load_form(tx, target.number))

@@ -44,7 +44,7 @@ def outdate_for_case(tx: Transaction, case: Case, answers: CorrectedAnswers) -> 
             continue
         if file.status in HANDED_IN and not file.is_unsent:
             attachments.set_aside(tx.session, file.id, case.sequence + 1)
-        elif online_forms.is_on_pages(tx.actor):
+        elif tx.actor.is_page:
             # pages print only saved answers, whereas another client may have made the paper for this correction
             attachments.abandon(tx.session, file.id)
     asked = {document.code for document in item.form.documents_for(answers.before)}
@@ -61,7 +61,7 @@ def outdate_for_draft(
 ) -> None:
     """Refuse the signed prints of a draft whose answers change, or whose forms read differently in `next_item`."""
     printed = _list_printed(tx, item, answers.before)
-    if online_forms.is_on_pages(tx.actor):
+    if tx.actor.is_page:
         printed += _list_printed(tx, item, answers.after)
     if not printed:
         return

@@ -16,7 +16,7 @@ from services.cases.rules.workflow.action_context import Missing
 
 def find_question(tx: Transaction, subject: Subject) -> ForWhomQuestion | None:
     """A guardian is asked here, too, because the officer may have found that the case concerns somebody else."""
-    if not licence_choices.is_page(tx.actor):
+    if not tx.actor.is_page:
         return None
     item = subject.item
     choices = []

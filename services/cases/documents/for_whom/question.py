@@ -26,7 +26,7 @@ from services.cases.documents.results.licences import choices as licence_choices
 
 def find_for_page(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> ForWhomQuestion | None:
     """Return the question for a new application. API clients are not asked."""
-    return find_question(tx, item, answers) if licence_choices.is_page(tx.actor) else None
+    return find_question(tx, item, answers) if tx.actor.is_page else None
 
 
 def find_question(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> ForWhomQuestion | None:
@@ -48,7 +48,7 @@ def find_question(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]
 def add_implied(tx: Transaction, item: ServiceItem, for_whom: ForWhom) -> ForWhom:
     """Answer "myself" where a page has skipped the question for that reason. A company's answer stays unknown, so that
     the officer is still warned if a personal licence would name the member who files."""
-    if for_whom.relation or tx.actor.is_company or not licence_choices.is_page(tx.actor):
+    if for_whom.relation or tx.actor.is_company or not tx.actor.is_page:
         return for_whom
     if _is_self_implied(tx, item, list_choices(tx, item)):
         return replace(for_whom, relation=Relation.SELF)

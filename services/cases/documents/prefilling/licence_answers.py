@@ -24,7 +24,7 @@ def load_answers(tx: Transaction, item: ServiceItem, applicant: str, form: Mappi
     if chosen is None:
         return {}
     # one answer would make all questions of a form required, which a client that uploads it does not know
-    unknown = set() if choices.is_page(tx.actor) else online_forms.list_omissible(item.form, dict(form))
+    unknown = set() if tx.actor.is_page else online_forms.list_omissible(item.form, dict(form))
     answers = list_answers(tx, item, chosen.result, chosen.content, unknown)
     if choices.find_effect(item, form) == "renews":
         return answers

@@ -47,7 +47,7 @@ def follow_choice(
 ) -> dict[str, Any]:
     """Return the form that an API client has sent, with the values of a newly chosen licence. What it omits stays
     omitted."""
-    if choices.is_page(tx.actor):
+    if tx.actor.is_page:
         return sent
     followed = _list_followed(tx, item, case, filed, sent)
     if not followed:
@@ -107,7 +107,7 @@ def update_origins(
     number = choices.find_number(item, form)
     before = origins.load(tx.session, case.number)
     stated = load_answers(tx, item, case.applicant, form)
-    is_page = choices.is_page(tx.actor)
+    is_page = tx.actor.is_page
     is_other = number != choices.find_number(item, filed)
     former = load_answers(tx, item, case.applicant, filed) if is_other else stated
     after = {name: origin for name, origin in before.items() if origin.licence is None}

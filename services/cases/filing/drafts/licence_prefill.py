@@ -35,7 +35,7 @@ def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draf
     current = _list_current(item, draft, stated)
     typed = {name for name in stated if None in draft.list_sources(name)}
     changes |= {name: value for name, value in stated.items() if name not in typed | current}
-    unpaired = _list_unpaired(item, draft, stated) if choices.is_page(tx.actor) else set()
+    unpaired = _list_unpaired(item, draft, stated) if tx.actor.is_page else set()
     changes |= dict.fromkeys(unpaired)
     changes = {name: value for name, value in changes.items() if draft.form.get(name) != value}
     sources = {name: facts.CERTIFICATE for name, value in changes.items() if value is not None}

@@ -13,7 +13,6 @@ from services.cases.core.origins import Origin, State
 from services.cases.core.transaction import Transaction
 from services.cases.documents.prefilling.form_fill import list_payment_questions
 from services.cases.documents.prefilling.queries import is_rejected, known_answers
-from services.cases.documents.results.licences import choices
 from services.cases.filing.drafts import bank_accounts, domain, store
 from services.cases.filing.drafts.domain import Draft, Prefill
 from services.cases.rules.workflow.case import Case
@@ -35,7 +34,7 @@ def drop_rejected(tx: Transaction, draft: Draft) -> Draft:
     """Return the draft as pages get it: without a reused bank account that has been refused or corrected since. The
     person may type it again. What an API client has read stays."""
     reused = {name: source for name, source in draft.sources.items() if source in _EARLIER}
-    if not reused or not choices.is_page(tx.actor):
+    if not reused or not tx.actor.is_page:
         return draft
     marks = list_payment_questions(tx.item(draft.item, draft.item_version))
     payment = {name: str(draft.entries[name].value) for name in marks if name in reused}
@@ -59,7 +58,7 @@ def drop_unfitting(tx: Transaction, item: ServiceItem, before: Draft, draft: Dra
         for name, source in draft.sources.items()
         if source in (facts.ACCOUNT, *_EARLIER) and "-" not in name and name not in typed
     }
-    if not reused or not choices.is_page(tx.actor):
+    if not reused or not tx.actor.is_page:
         return draft
     unfitting = set()
     if _has_other_account(item, before, draft, typed):

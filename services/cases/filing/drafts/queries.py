@@ -96,7 +96,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     if "list_offer" in description:
         foreign_accounts = bank_accounts.list_foreign(tx, item, answers, draft.sources, draft)
     begun_from = None
-    if draft.begun_from and licence_choices.is_page(tx.actor):
+    if draft.begun_from and tx.actor.is_page:
         begun_from = describe_begun_from(tx, draft.begun_from)
     return {
         "draft": draft_view(draft, tx),
@@ -110,7 +110,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
         "documents": documents.view(),
         "waivers": waivers_view(documents.checklist),
         "faults": [
-            *validation.errors_in(licence_choices.add_default(tx.actor, item, answers), item.validator),
+            *validation.errors_in(answers, item.validator),
             *licence_choices.list_faults(tx, item, draft.applicant, answers),
         ],
         "registers": registry_documents,

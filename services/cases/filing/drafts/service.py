@@ -58,7 +58,7 @@ class DraftEntrypoints(CasesBase):
     ) -> SavedDraft:
         """Begin a draft that is filled in with what the platform knows (`services.cases.documents.prefilling`)."""
         with self.transaction() as tx:
-            asks = licence_choices.is_page(tx.actor)
+            asks = tx.actor.is_page
             return draft_commands.begin_draft(
                 tx, id, item, account, form, save=save, item_version=item_version, asks_for_whom=asks
             )

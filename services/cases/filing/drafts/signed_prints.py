@@ -12,7 +12,6 @@ from services.cases.documents.attachments import store as attachments
 from services.cases.documents.confirmations.commands import CorrectedAnswers, outdate_for_draft
 from services.cases.filing.drafts import member_answers, store
 from services.cases.filing.drafts.domain import Draft
-from services.cases.rules.online_forms import is_on_pages
 
 
 def outdate_prints(tx: Transaction, draft: Draft, next_item: ServiceItem, next_answers: Mapping[str, Any]) -> None:
@@ -24,7 +23,7 @@ def outdate_prints(tx: Transaction, draft: Draft, next_item: ServiceItem, next_a
 def outdate_for_filing(tx: Transaction, filing: Filing, own_draft: str | None, answers: Mapping[str, Any]) -> None:
     """An API client can send other answers with the files of drafts. Pages save theirs first, and a partner's form is
     always the blank."""
-    if not filing.item.online_forms or filing.draft or filing.partner or is_on_pages(tx.actor):
+    if not filing.item.online_forms or filing.draft or filing.partner or tx.actor.is_page:
         return
     named = attachments.list_drafts_of(tx.session, filing.applicant, filing.documents or ())
     for draft_id in sorted(filter(None, {own_draft, *named})):

@@ -12,7 +12,6 @@ from chassis.util.timestamps import time_view
 from services.cases.core import handler_id_masking
 from services.cases.core.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.licences.choices import is_page
 from services.cases.filing.drafts import domain, member_answers, store
 from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.domain import Draft, Merge
@@ -99,7 +98,7 @@ def saved_view(merge: Merge, tx: Transaction, base: int, sent: dict[str, Any]) -
         for name, entry in draft.entries.items()
         if base < entry.revision and name not in conflicting and not domain.is_order(name)
     }
-    if not is_page(tx.actor):
+    if not tx.actor.is_page:
         changed = for_whom_fields.without_fields(changed)
     return {
         **listed_view(draft, tx),

@@ -9,7 +9,7 @@ from typing import Any
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.questions import conditional_documents, held_licence
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import Part as Described
 from services.cases.catalogue.joint_parts import asked_of, joint_code
@@ -23,7 +23,6 @@ from services.cases.documents.attachments.domain import declarable
 from services.cases.documents.declarations.domain import require_codes, require_declarable
 from services.cases.documents.evidence.fetchable_documents import require_consents
 from services.cases.documents.for_whom import answer as for_whom_answer
-from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.application_checks import require_offered, require_originals
 from services.cases.filing.application_payload import Application
 from services.cases.filing.idempotency import digest_of, require_key
@@ -59,7 +58,7 @@ def prepare(
     """
     applicant = roles.applicant_of(actor)
     offered = require_offered(catalogue, actor, application, begun, is_joint=True)
-    form = validation.as_filed(_add_default_licences(catalogue, actor, offered, application.form), offered.validator)
+    form = validation.as_filed(application.form, offered.validator)
     omissible = online_forms.list_unknown_additions(offered.form, form, actor)
     canonical = validation.require_valid(form, offered.validator, omissible=omissible)
     assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
@@ -114,20 +113,6 @@ def _require_declarable(
     known, whole = declarable(description), declarable(joint_documents.described(catalogue, offered))
     codes = require_declarable(list(dict.fromkeys([*known, *whole])), declarations)
     return tuple(code for code in codes if code in known)
-
-
-def _add_default_licences(catalogue: Catalogue, actor: Actor, offered: ServiceItem, form: Any) -> Any:
-    """Answer the question for the held licence as a single service does, for each part that has joined a family."""
-    if not isinstance(form, dict):
-        return form
-    defaults = {}
-    for part in offered.parts:
-        if held_licence.QUESTION in part.fields and part.item in catalogue and part.is_asked(form):
-            own = {name: form[joint] for name, joint in part.fields.items() if joint in form} | dict(part.fixed)
-            answers = licence_choices.add_default(actor, catalogue.get(part.item), own)
-            if held_licence.QUESTION in answers:
-                defaults[part.fields[held_licence.QUESTION]] = answers[held_licence.QUESTION]
-    return defaults | form
 
 
 def _require_open(catalogue: Catalogue, actor: Actor, code: str) -> ServiceItem:

@@ -9,7 +9,6 @@ from typing import Any, Final, NamedTuple
 from chassis.domain.question_kinds import get_field_kind
 from chassis.domain.responses.licences import LicenceChoices
 from onehall.contracts import access
-from onehall.contracts.actors import OWN_CLIENTS, Actor
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.questions import held_licence
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
@@ -30,7 +29,6 @@ from services.cases.rules.workflow.case import Case
 
 POINTER: Final = f"/form/{held_licence.QUESTION}"
 
-_PAGE_CLIENTS: Final = frozenset(OWN_CLIENTS) - {"app"}
 _MAX_WORDS: Final = 3
 _MAX_LENGTH: Final = 40
 _PERSONAL_NUMBER: Final = re.compile("[0-9]{17}[0-9Xx]|(?<![0-9])1[3-9][0-9]{9}(?![0-9])")
@@ -60,17 +58,6 @@ def find_number(item: ServiceItem, answers: Mapping[str, Any]) -> str | None:
     if find_effect(item, answers) not in ACTS_ON_HELD:
         return None
     return held_licence.find_number(answers)
-
-
-def is_page(actor: Actor) -> bool:
-    return actor.client in _PAGE_CLIENTS
-
-
-def add_default(actor: Actor, item: ServiceItem, form: Any, choice: str = held_licence.PAPER) -> Any:
-    """Answer the question for a program that was written before the service joined a family. Pages ask it."""
-    if is_page(actor) or not isinstance(form, dict) or find_effect(item, form) not in ACTS_ON_HELD:
-        return form
-    return {held_licence.QUESTION: choice} | form
 
 
 def load_chosen(tx: Transaction, item: ServiceItem, holder: str, answers: Mapping[str, Any]) -> Licence | None:

@@ -29,8 +29,6 @@ from services.cases.filing.drafts.commands import begin_draft, save_draft
 from services.cases.filing.drafts.for_licence import begin_for_licence
 from services.cases.filing.drafts.queries import get_draft
 from services.cases.filing.drafts.renewal import renew_certificate
-from services.cases.filing.idempotency import find_filed
-from services.cases.filing.submission import submit_case
 from tests.support.cases.draft_filing import submit_draft
 from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import ID_NUMBER
@@ -343,18 +341,18 @@ def test_the_office_may_grant_less_than_the_change_asks_for(cases_database, gran
     assert office.states(changed)["面积"] == stated
 
 
-def test_a_program_that_names_no_licence_files_for_one_on_paper(office):
+@pytest.mark.parametrize("client", ["web", "app"])
+def test_a_filing_must_name_its_licence_and_a_correction_keeps_it(office, client):
     held = office.issue()
-    office.citizen = replace(office.citizen, client="app")
+    office.citizen = replace(office.citizen, client=client)
     form = dict(office.catalogue.get("pond-end").description["example"])
     del form["held_licence"]
-    application = Application("pond-end", form, idempotency_key="once")
-    on_paper = office.do(submit_case, prepare_filing(office.catalogue, office.citizen, application))["number"]
-    assert office.do(find_filed, application)["number"] == on_paper
-    for number, choice in ((on_paper, None), (office.accepted("pond-end", held), f"{held}-1")):
-        office.act(number, "request_correction")
-        office.do(act_on_case, number, "correct", form=form)
-        assert office.do(get_case_file, number)["licence"]["number"] == choice
+    with pytest.raises(InvalidInput, match="/form/held_licence"):
+        prepare_filing(office.catalogue, office.citizen, Application("pond-end", form))
+    number = office.accepted("pond-end", held)
+    office.act(number, "request_correction")
+    office.do(act_on_case, number, "correct", form=form)
+    assert office.do(get_case_file, number)["licence"]["number"] == f"{held}-1"
 
 
 @pytest.mark.parametrize("sent", [{}, {"granted": {}}])
