@@ -74,7 +74,7 @@ def create_outbox(op: Operations) -> None:
     """Create the outbox, the table of events that are to be published. An event gets a `position` when the broker has
     confirmed it, and stays in the table as history.
 
-    Two names end with 1, as in the databases of release 0.1. So later migrations find the same names everywhere.
+    Two names end with 1, as in existing databases. So migrations find the same names everywhere.
     """
     op.execute(
         """
@@ -189,7 +189,7 @@ def create_dead_letter_listings(op: Operations) -> None:
     """Create the table with the last listing of each queue's dead letters. `requested_at` is set while an operator
     waits for a new one. `letters` describes the first of the `total` dead letters.
 
-    A listing is no action in `queue_requests`, because relays up to release 0.6 redrive for every unknown action.
+    A listing is no action in `queue_requests`, because it changes nothing.
     """
     op.execute(
         """

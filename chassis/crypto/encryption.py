@@ -1,5 +1,5 @@
-"""Encryption at rest, for secrets that are stored in a database and must be read again. Stored and released names call
-it "sealing". The key comes from the environment, and names its algorithm: AES-256, or with `sm4:` in front SM4 (GB/T
+"""Encryption at rest, for secrets that are stored in a database and must be read again. Stored and public names call it
+"sealing". The key comes from the environment, and names its algorithm: AES-256, or with `sm4:` in front SM4 (GB/T
 32907)."""
 
 from __future__ import annotations

@@ -62,7 +62,7 @@ _MISSPELT_REGIONS: Final = (
     "湖北省随州市",
     *(f"黑龙江省大兴安岭地区{name}" for name in ("加格達奇區", "松嶺區", "新林區", "呼中區")),
 )
-"""Release 0.5 offered these, so drafts and clients may have them."""
+"""These are not offered, but drafts and clients may have them."""
 
 
 def _regions() -> list[ListEntry]:

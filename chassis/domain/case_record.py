@@ -263,8 +263,8 @@ class Grounds(TypedDict):
 
 class Result(TypedDict):
     """`status` is that of the day of the export. `ends` and `ended_by` are numbers of results: those that this one has
-    replaced or cancelled, and the one that did so to it. `grounds` are null if they were not recorded, as up to
-    release 0.6, or if their key is lost."""
+    replaced or cancelled, and the one that did so to it. `grounds` are null if they were not recorded, or if their key
+    is lost."""
 
     number: str
     name: Texts

@@ -94,7 +94,7 @@ def save(session: Session, event: CityAnnounced) -> None:
 @dataclass
 class CityCopy:
     """The copy in the memory of a process. `places` is None until `cases` has announced the city. `handover_history` is
-    None, too, if the announcement is of release 0.6 or older."""
+    None, too, if the announcement has none."""
 
     is_loaded: bool = False
     edition: int = 0

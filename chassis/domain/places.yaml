@@ -1,4 +1,4 @@
-# The halls and offices of the demo. Platforms that were upgraded from 0.4 or earlier without a file of their own show
+# The halls and offices of the demo. Platforms whose stored directory is null and that have no file of their own show
 # them, too, so do not change them. ONEHALL_PLACES_FILE has the same form. Regions are codes of GB/T 2260. `address`,
 # `phone` and `hours` may be left out. Citizens read them when they collect a result or have a question.
 halls:

@@ -1,5 +1,5 @@
-"""Reads and writes the places file (`ONEHALL_PLACES_FILE`): a directory in the format of release 0.4. It has no
-departments, and every text has all three languages."""
+"""Reads and writes the places file (`ONEHALL_PLACES_FILE`): a directory in a simpler format. It has no departments, and
+every text has all three languages."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ from chassis.util import yaml_files
 from onehall.contracts.events import CaseNotAccepted, CaseRefused, CaseResultRevoked
 
 ADVERSE_EVENTS: Final = (CaseRefused.type, CaseNotAccepted.type, CaseResultRevoked.type)
-"""Their entries in the history have the `remedy` among their details, except those of releases up to 0.8."""
+"""Their entries in the history have the `remedy` among their details, if one was recorded."""
 
 
 class Remedy(TypedDict, total=False):
@@ -52,7 +52,7 @@ class RemedyText:
 
 
 def describe_remedy(remedy: Remedy | None, language: str) -> RemedyText:
-    """Without a remedy, the only paragraph is the one that decisions of releases up to 0.8 were issued with."""
+    """Without a remedy, the only paragraph is the general one. Sealed decisions have it, so its wording must stay."""
     remedy = remedy or Remedy()
     texts = _load_texts()[language]
     order = _find_order(remedy)

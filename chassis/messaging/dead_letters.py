@@ -63,7 +63,7 @@ class DeadLetter:
 
     @property
     def error(self) -> str | None:
-        """The class of the exception for which it was last retried. Releases up to 0.6 did not record it."""
+        """The class of the exception for which it was last retried, if that was recorded."""
         error = self.headers.get(retry_headers.ERROR)
         return error if isinstance(error, str) and error.isidentifier() else None
 

@@ -69,8 +69,8 @@ def decode_timestamp(cursor: object, is_name: Callable[[str], bool]) -> tuple[da
 def encode_time_and_id(at: datetime, row_id: str) -> str:
     """Return the cursor of a list of `identity`, which is sorted by time and UUID.
 
-    It is JSON and keeps its base64 padding: releases 0.4 and 0.5 have issued such cursors, and read no others. New
-    lists use `page` and `decode_timestamp`.
+    It is JSON and keeps its base64 padding, because clients may hold such cursors. New lists use `page` and
+    `decode_timestamp`.
     """
     return base64.urlsafe_b64encode(json.dumps([at.isoformat(), row_id]).encode()).decode()
 

@@ -29,7 +29,7 @@ def describes(
     """Add the fields of `responses` to the decorated model, whose name and docstring OpenAPI shows.
 
     A field's docstring becomes its description, and `Annotated[str, datetime]` is described as a `datetime`. A field
-    that a response may lack may also be null. So may those in `optional`, which a release has published that way. The
+    that a response may lack may also be null. So may those in `optional`, whose published type must stay that way. The
     fields in `without` are not published. The model's own body has only what the gateway adds or describes differently.
     """
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from gateway.assistants.schemas import ProgressArguments, ToldProgress
 from gateway.assistants.tool_call import ToolCall, ToolError
 from gateway.pages.cases import status_text
-from gateway.pages.cases.progress_by_code import is_older_code
+from gateway.pages.cases.progress_by_code import is_long_code
 from gateway.rpc.methods import cases
 from onehall.contracts.errors import NotFound, TooManyAttempts
 
 
 async def get_progress(call: ToolCall, given: ProgressArguments) -> ToldProgress:
     translate = call.translate
-    if not given.number and is_older_code(given.progress_code):
+    if not given.number and is_long_code(given.progress_code):
         raise ToolError(translate("progress.number-needed"))
     try:
         progress = await call.rpc.call(cases.get_progress, given.number, given.progress_code)

@@ -292,7 +292,7 @@ class Tokens:
 
 def _checks(claim: Any) -> tuple[str, ...]:
     """Return the methods by which a clerk has checked who the person at the counter is, as the token names them. The
-    gateway decides nothing by this, and only passes it on. Methods that this release does not know are left out."""
+    gateway decides nothing by this, and only passes it on. Unknown methods are left out."""
     return tuple(word for word in CHECKS if word in claim) if isinstance(claim, list) else ()
 
 

@@ -16,7 +16,7 @@ _MAX_PART_LENGTH: Final = 80
 
 def attachment(name: str, plain: str = "") -> str:
     """Return the header `Content-Disposition` of a file that a browser saves under this name. `plain` is a name in
-    ASCII for old clients."""
+    ASCII for clients that do not read `filename*`."""
     plain = plain or "".join(letter if letter.isascii() and letter not in '"\\%' else "_" for letter in name)
     # RFC 6266, section 4.3; RFC 8187 says how letters beyond ASCII are written
     return f"attachment; filename=\"{plain}\"; filename*=UTF-8''{quote(name, safe='')}"

@@ -24,7 +24,7 @@ def reencrypt(store: FileStore, original: StoredObject, require_lock: Callable[[
         store.make_durable(copy)
     except FileNotFoundError:
         return False
-    # a killed process of a release up to 0.7 has left the beginning of an object, and the retry has written all of it
+    # a killed process may have left the beginning of an object, and the retry has written all of it
     is_copied = False
     with suppress(FileNotFoundError, ObjectDamaged):
         is_copied = store.read_object(copy).startswith(content)

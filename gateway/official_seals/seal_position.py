@@ -15,13 +15,14 @@ _BELOW: Final = 23
 """How far the seal reaches below the middle of the date, in points. The issuer and the date are then in its lower half
 (GB/T 9704-2012, 7.3.5.1). `result.typ` keeps this space free."""
 _FIXED: Final = (200, 124, 313, 237)
-"""The box that release 0.4 has asked for on every document. Its documents have the date on the left."""
+"""The box for a stored document that has its date on the left."""
 
 
 def position_of(pdf: bytes, date_line: str) -> Place:
     """Return the position for the seal. It is before any annex. `date_line` is the line that has the date.
 
-    The position is read from the PDF itself, since a retry sends the stored document, which release 0.4 may have made.
+    The position is read from the PDF itself, since a retry sends the stored document, whose layout may differ from
+    today's.
     """
     with closing(pypdfium2.PdfDocument(pdf)) as document:
         number = _find_closing_page(document)

@@ -184,8 +184,7 @@ class Sealer:
         stored_digest = await self._rpc.by(SYSTEM).call(cases.save_sealed, seal_id, sealed.identifier, document)
         if stored_digest is None:
             await in_thread(self._store.remove, seal_id)
-            # this process was held up, and the service may have made the seal after its last withdrawal. `cases`
-            # repeats that, too, but not for a seal that release 0.4 has withdrawn
+            # this process was held up, and the service may have made the seal after its last withdrawal
             with dependency_health.timed(dependency_health.SEALS, NoAnswer):
                 await self._request(self._service.withdraw(sealed.identifier or seal_id, "changed"))
         else:

@@ -38,7 +38,7 @@ async def account_of(rpc: Rpc, actor: Actor) -> dict[str, Any] | None:
 
 def why_unused(reason: str, translate: Catalogue) -> str:
     """Return a text for the applicant that explains why the platform cannot use a consent, and what they can do
-    instead. For a reason that this release does not know, the text is a general one."""
+    instead. A reason without a text of its own gets a general one."""
     return translate(key if (key := f"unused-consent.{reason}") in translate else "unused-consent.other")
 
 

@@ -78,8 +78,8 @@ and a register had confirmed them."""
 
 
 def clients(base_url: str, secret_hash: str) -> tuple[Client, ...]:
-    """Return the demo's clients. Their ID tokens are signed with ES256, as in the first local releases, because clients
-    were written for these."""
+    """Return the demo's clients. Their ID tokens are signed with ES256, because programs that use the demo's clients
+    expect that."""
     return tuple(replace(client, id_token_alg="ES256") for client in _clients(base_url, secret_hash))  # noqa: S106
 
 

@@ -76,8 +76,8 @@ _IS_WATCHED: Final = (
 )
 
 # Only the latest question or decision of a case counts. There are many decisions, so one that has arrived is checked
-# again only after a bounce. A decision waits longer, so that a letter can be printed after a weekend. Releases up to
-# 0.5 saved no results, and their older messages cause no calls
+# again only after a bounce. A decision waits longer, so that a letter can be printed after a weekend. Old messages
+# without a saved result cause no calls
 _CHANGED_CALLS = text(
     f"""
     WITH watched AS (

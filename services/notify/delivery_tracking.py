@@ -41,8 +41,7 @@ REASONS = {
     "SmsUnavailable": "away",
     "unanswered": "interrupted",
 }
-"""Maps the first word of a saved error to the reason that is shown. The list also has the words that release 0.1 has
-saved."""
+"""Maps the first word of a saved error to the reason that is shown. Some of the words occur only in stored rows."""
 
 _SHOWN_REASONS = (
     *("no-address", "expired", "refused", "deferred", "interrupted", "away", "undelivered"),

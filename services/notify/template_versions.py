@@ -26,11 +26,10 @@ LocalizedText = Mapping[str, Mapping[str, str]]
 """The subject and the body of a message in each language."""
 
 BEFORE: Final = "before"
-"""The version that messages from releases up to 0.2 have, which did not store their texts."""
+"""The version of messages that do not name the version of their text."""
 
 _OTHER: Final = "other"
-"""The name of the general text about a security change. It is used for changes that this release does not know, because
-they come from a newer version of `identity`."""
+"""The name of the general text about a security change. It is used for changes without a text of their own."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,7 +88,7 @@ def version_in_use(event: str, change: str | None = None) -> str | None:
 
 
 def save_shipped(session: Session) -> None:
-    """Store the texts that come with this release, so that other releases can show them."""
+    """Store the texts that come with this release, so that the inbox can still show them after they have changed."""
     known = in_use()
     values = {
         "about": list(known),

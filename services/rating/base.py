@@ -32,8 +32,8 @@ class RatingBase(RegionalService):
 
     @property
     def places(self) -> Places:
-        """The directory that `cases` has announced, unless a places file is set. Until the first announcement, which
-        an upgrade delays, it is the shipped one, as in release 0.4."""
+        """The directory that `cases` has announced, unless a places file is set. Until the first announcement, it is
+        the shipped one."""
         if self.settings.places_file is None and COPY.places is not None:
             return COPY.places
         return _places_in(self.settings.places_file or places_file.SHIPPED_FILE)

@@ -47,7 +47,7 @@ class RatedCase:
 
     @classmethod
     def from_event(cls, event: CaseEvent) -> RatedCase:
-        # events of release 0.6 and older say neither who was responsible nor whether there is a township
+        # an event that does not say who was responsible does not say whether there is a township either
         township = read_township({"region": event.region}) if event.responsible == UNKNOWN else event.township
         return cls(**{name: getattr(event, name) for name in _STORED}, responsible=event.responsible, township=township)
 

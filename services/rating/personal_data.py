@@ -48,7 +48,7 @@ TABLES: Final[Tables] = {
         export=Withheld("the file would prove who has rated anonymously"),
         retention=Keep("until the night after the day on which it may be changed"),
     ),
-    "anonymous_raters": Unowned("the next night. Only early releases wrote it", mentions="account"),
+    "anonymous_raters": Unowned("the next night. Nothing adds rows to it", mentions="account"),
     "anonymous_ratings": _ANONYMOUS,
     "held_back_ratings": Unowned("enough people were served to hide the author"),
     "rated_anonymously": _ANONYMOUS,

@@ -1,7 +1,7 @@
 """To which township a rating, a rectification or a message belongs.
 
-The column `township` has that of the case, or `COUNTY`. It is NULL if `cases` has not said so: releases up to 0.6 did
-not, and an anonymous rating has no case. The region then decides, so that neighbours are denied when in doubt.
+The column `township` has that of the case, or `COUNTY`. It is NULL if `cases` has not said so: an event may lack it,
+and an anonymous rating has no case. The region then decides, so that neighbours are denied when in doubt.
 """
 
 from __future__ import annotations

@@ -91,7 +91,7 @@ class CaseView(TypedDict):
     applicant: str
     """the account that the case is for"""
     township: NotRequired[str | None]
-    """null if the case belongs to the county although its region is a township, as up to release 0.5"""
+    """null if the case belongs to the county although its region is a township"""
     item_version: int
     """the version of the item under which the case was filed, which stays valid for it"""
     assigned: NotRequired[Annotated[str, Literal["nobody", "me", "colleague"]]]

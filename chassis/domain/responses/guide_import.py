@@ -61,7 +61,7 @@ class GuideImport(TypedDict):
 
 
 class UploadOptions(ImportOptions, total=False):
-    """`choices` answer the doubts of the reviews. Release 0.6 stored none. `cases` adds the `list_name`."""
+    """`choices` answer the doubts of the reviews, if there were any. `cases` adds the `list_name`."""
 
     choices: dict[str, str]
     list_name: str
@@ -104,7 +104,7 @@ class Findings(TypedDict):
 
 
 class UploadReport(ImportReport, total=False):
-    """Release 0.6 stored no `findings`, but their printed lines as `errors`, `notes` and `readings`."""
+    """A stored report without `findings` has their printed lines as `errors`, `notes` and `readings`."""
 
     findings: Findings
 
@@ -118,7 +118,7 @@ class Versions(TypedDict):
 
 
 class ServiceDifference(WordedDifference):
-    """`bookings` would be cancelled with the service. Release 0.6 stored worded `changes` instead of these keys."""
+    """`bookings` would be cancelled with the service. A stored difference without these keys has worded `changes`."""
 
     versions: NotRequired[Versions]
     bookings: NotRequired[int]

@@ -178,7 +178,7 @@ class UnreadSection(TypedDict):
     heading: str
     values: list[UnreadValue]
     kind: NotRequired[UnreadKind]
-    """Release 0.8 has stored only cells, and no kind."""
+    """A section without a kind has cells."""
 
 
 class UnreadPage(TypedDict):
@@ -239,9 +239,9 @@ class ListReview(TypedDict):
     other_names: list[OtherName]
     """As many as a page has rows, from its first line on."""
     sheet: Review | None
-    """None if release 0.6 has saved the list, or no sheet was uploaded."""
+    """None if no sheet was uploaded, or its review was not saved."""
     unread: UnreadPage | None
-    """None after the review, or if release 0.7 has saved the list. It has no sections if every cell was read."""
+    """None after the review, or if these texts were not saved. It has no sections if every cell was read."""
 
 
 class Ticks(TypedDict):

@@ -65,8 +65,8 @@ def ends_in_zeros(code: str) -> bool:
 
 
 def bare_number(code: str) -> str:
-    """Return the number in a cell that shows this code, such as `123` for `000123` or `JZ-0123`. Releases up to 0.4
-    stored that, and so does a spreadsheet that has opened a CSV file. Return an empty text if there is none."""
+    """Return the number in a cell that shows this code, such as `123` for `000123` or `JZ-0123`. A stored item may have
+    that as its code, and so does a spreadsheet that has opened a CSV file. Return an empty text if there is none."""
     digits = re.sub("[^0-9]", "", code).lstrip("0")
     return digits if len(digits) <= _EXACT_DIGITS else ""
 

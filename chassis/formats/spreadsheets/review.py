@@ -20,7 +20,7 @@ DoubtKind = Literal[
     "sheet", "column", "hidden", "struck", "corrected", "unit", "merged", "rounded", "month", "zeros", "total",
     "remark", "unknown-marks", "excluded", "noted-amount",
 ]  # fmt: skip
-"""The last two are only in reviews that release 0.7 stored."""
+"""The last two are only in stored reviews."""
 
 
 class SheetColumn(TypedDict):

@@ -34,7 +34,7 @@ def load_table(dumped: dict[str, Any]) -> Table:
 
 
 def _load_highlights(dumped: dict[str, Any]) -> Highlights:
-    """The uploads of guides that releases 0.8 and 0.9 have stored lack some of these keys."""
+    """A stored upload of guides may lack some of these keys."""
     highlights = Highlights([Comment(*comment) for comment in dumped.get("comments", ())])
     highlights.has_conditional_formats = dumped.get("has_conditional_formats", False)
     highlights.drawings = [Drawing(*drawing) for drawing in dumped.get("drawings", ())]

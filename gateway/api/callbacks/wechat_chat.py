@@ -60,8 +60,8 @@ _CODE = re.compile(
     rf"(?<![0-9a-z])(?:{_PART}{{5}}[ \-–—]?{_PART}{{5}}|{_PART}{{4}}(?:[ \-–—]?{_PART}{{4}}){{2}})(?![0-9a-z])",
     re.IGNORECASE,
 )
-"""Matches a progress code in a message. It has ten characters. A code of releases up to 0.2 has twelve, and people send
-the case number with it."""
+"""Matches a progress code in a message. It has ten characters. A receipt may also show one of twelve, which people send
+with the case number."""
 
 QueryText = Annotated[str, Query(max_length=200)]
 

@@ -21,7 +21,7 @@ class Counts(BaseModel):
     lapsed: int
     corrections: int = Field(description="how many corrections were requested")
     overdue: int = Field(description="how many limits have passed, both promised and statutory ones")
-    # release 0.7 has published the fields that it added to this module as optional
+    # some fields are described as optional although they are always there, because generated clients have those types
     late_cases: int | None = Field(
         default=None, description="how many cases have passed a limit. Each counts once, in the month of its first"
     )

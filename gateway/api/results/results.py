@@ -82,7 +82,7 @@ async def download_notice(
     that of its entry in the history. In `zh-Hans` it is the sealed PDF, once there is one. Other copies say that they
     have no seal.
 
-    The response is 404 for other entries, for imported ones, and for those from before release 0.9.
+    The response is 404 for other entries, for imported ones, and for those with which no notice was saved.
     """
     language = lang or preferred(request.headers.get("accept-language", ""))
     notice = await services.by(actor).call(cases.get_notice, number, sequence, purpose)

@@ -40,7 +40,7 @@ async def show_form(page: ThisPage, number: CaseNumberQuery = "", older: str = "
 
 def form_for(page: Page, number: str, older: str, template: str) -> Response:
     """Show the form that asks for the progress code. With `older`, it also asks for the case number, which codes of
-    releases up to 0.2 need. A number that is in the page's URL is already filled in."""
+    twelve characters need. A number that is in the page's URL is already filled in."""
     parsed, error = read_number(page, number)
     return _form(
         page, template, 422 if error else 200, number=parsed, is_older=bool(older or error), number_fault=error
@@ -60,7 +60,7 @@ async def respond_to_code(page: Page, template: str = "cases/progress.html", for
     number, error_text = read_number(page, text_in(posted, "number"))
     if error_text:
         return _form(page, form, 422, number=number, is_older=True, number_fault=error_text)
-    if not link and not number and is_older_code(code):
+    if not link and not number and is_long_code(code):
         # keep the code, so that people need not type it again
         message = page.translate("progress.number-needed")
         return _form(page, form, 422, number="", is_older=True, number_fault=message, code=code)
@@ -86,8 +86,8 @@ async def respond_to_code(page: Page, template: str = "cases/progress.html", for
     )
 
 
-def is_older_code(code: str) -> bool:
-    """Return whether a text is a progress code of releases up to 0.2. Such a code only works together with the case
+def is_long_code(code: str) -> bool:
+    """Return whether a text is a progress code of twelve characters. Such a code only works together with the case
     number."""
     read = readable_codes.read(code)
     return len(read) == readable_codes.LENGTH and set(read) <= set(readable_codes.ALPHABET)

@@ -65,6 +65,6 @@ def question_name(field: str) -> str:
 
 def posted_answers(posted: FormData) -> FormData:
     """Return a posted form without the page's controls, and with each answer under the name of its question."""
-    # The app may have kept answers on a phone since release 0.5, under the names that they had then.
+    # Answers that the app has kept on a phone may have the name of a control.
     controls = CONTROLS.difference(posted.getlist(CHANGED))
     return FormData([(question_name(name), value) for name, value in posted.multi_items() if name not in controls])

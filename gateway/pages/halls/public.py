@@ -66,7 +66,7 @@ async def show_hall(page: ThisPage, hall: str) -> Response:
         return page.render("halls/closed.html", hall=found)
     waits = await _waits(page, hall) if found.get("lines") else None
     if waits and "opening" in found:
-        # release 0.5 did not enter a clerk's closure in the directory
+        # a day that a clerk has closed may be missing from the directory
         closed = list(found["opening"].get("closed", []))
         closed += [[day, day] for day in waits["closed_days"] if not any(start <= day <= end for start, end in closed)]
         found = found.copy()

@@ -190,7 +190,7 @@ async def _record_and_respond(
     digest = hashlib.sha256(document).hexdigest()
     await rpc.by(actor).call(cases.note_result_download, number, language, digest, result["result"])
     extension = media_type.rpartition("/")[2]
-    # old clients get the name that they have always got
+    # clients that do not read `filename*` get the number as the name
     saved = attachment(file_name(result, CATALOGUES[language], extension), f"{result['number']}-{language}.{extension}")
     headers = {"Content-Disposition": saved, "ETag": f'"{digest}"'}
     return Response(document, media_type=media_type, headers=printer.HEADERS | headers)

@@ -193,7 +193,7 @@ def _collection_lines(printed: dict[str, Any], translate: Catalogue) -> list[str
 def _automatic_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
     if not printed.get("is_automatic"):
         return []
-    # the documents of release 0.6 may be sealed, so they keep their sentence
+    # a result without recorded checks may be sealed with the general sentence, so it keeps that
     grounds = describe_checked(printed, translate) or [translate("automatic.grounds")]
     lines = [translate("automatic.decided"), *grounds, translate("automatic.contact")]
     return [{"title": translate("automatic.title"), "lines": [" ".join(lines).replace("。 ", "。")]}]

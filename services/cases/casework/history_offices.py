@@ -24,7 +24,7 @@ def _list_offices(history: Sequence[Entry], procedure: Procedure) -> dict[int, s
     """Return the department of each officer's entry for which it is certain, by the entry's sequence.
 
     An entry records the responsible department, and not the officer's own. They can differ if departments share the
-    work, and for the answer to a rating. Releases up to 0.6 recorded neither.
+    work, and for the answer to a rating. An entry without `responsible` says neither.
     """
     if any(step.department for step in procedure.steps.values()):
         return {}

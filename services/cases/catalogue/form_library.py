@@ -54,8 +54,8 @@ def propose_form(service_name: str) -> LibraryEntry | None:
 
 
 def find_benefit(form_code: str, service_name: str) -> str:
-    """Return the benefit that a service with this form pays, if any. The copies that releases up to 0.9 have stored
-    with their services name none."""
+    """Return the benefit that a service with this form pays, if any. The copy that is stored with a service may name
+    none."""
     entry = load_library().get(form_code)
     if entry is None:
         return ""

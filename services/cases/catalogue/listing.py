@@ -40,7 +40,7 @@ HALLS = ServiceReferral(
     site=None,
     page=None,
 )
-"""The result of a search for a hall. It has no `page`, because API clients written for release 0.4 know only two."""
+"""The result of a search for a hall. It has no `page`, because API clients may rely on its two published values."""
 
 _RECORDS = replace(
     HALLS,

@@ -89,7 +89,7 @@ def seed(
 ) -> Published:
     """Publish shipped items that are newer than the published ones. A replica that ships older ones changes nothing.
 
-    Without `adds_items`, the items that releases up to 0.4 have published get their fixes, and no other one is added.
+    Without `adds_items`, the shipped items that are already published get their fixes, and no other one is added.
 
     If a city has published its own version of an item, that one stays: its department, its region or its closing must
     not change with a release.

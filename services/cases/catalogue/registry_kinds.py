@@ -36,7 +36,7 @@ def kind_of(catalogue: Catalogue, document_kind: str) -> Kind | None:
     if document_kind in all_kinds():
         return all_kinds()[document_kind]
     issuer = catalogue.issuer_of(document_kind)
-    # an item of release 0.5 may have a result with the code of a type, and a register that knows its fields
+    # an item without a family may have a result with the code of a type, and a register that knows its fields
     if is_single(document_kind) and (issuer is None or catalogue.family_of(document_kind)):
         return make_general_kind(document_kind)
     stated = stated_in(issuer.description) if issuer else {}

@@ -1,4 +1,4 @@
-"""What releases 0.2 to 0.4 have reworded in the shipped items, before a question could declare that itself. Drafts and
+"""Rewordings between published versions of the shipped items that their questions do not declare. Drafts and
 certificates of those versions keep their answers by it."""
 
 from typing import Final

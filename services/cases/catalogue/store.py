@@ -266,7 +266,7 @@ def add_versions(session: Session, versions: Sequence[NewVersion], at: datetime)
 def _stored(content: dict[str, Any]) -> dict[str, Any]:
     """Return the content with a list of its granted fields, because `jsonb` does not keep the order of keys.
 
-    A withdrawn joint item has its parts under `withdrawn`, as release 0.5 has stored them.
+    A withdrawn joint item has its parts under `withdrawn`.
     """
     if WITHDRAWN in content and "parts" in content:
         rest = {name: value for name, value in content.items() if name != "parts"}
@@ -278,7 +278,7 @@ def _stored(content: dict[str, Any]) -> dict[str, Any]:
 
 
 def _loaded(content: dict[str, Any]) -> dict[str, Any]:
-    """Undo `_stored`. Versions that release 0.4 has published have no such list, and stay in the database's order."""
+    """Undo `_stored`. A version without such a list stays in the database's order."""
     if "parts" in content.get(WITHDRAWN, ()):
         content["parts"] = content[WITHDRAWN].pop("parts")
     granted = content.get("result", {}).get("granted", {})

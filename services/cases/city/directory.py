@@ -25,7 +25,8 @@ _SHORT_NAMES: Final = {
 _DEMO_DEPARTMENTS: Final = (*_SHORT_NAMES, "public-security")
 _DEMO_FUND: Final = {"zh-Hans": "住房公积金管理中心", "en": "Housing Fund Centre"}
 _DEMO_COUNTY: Final = {"code": "511621", "name": {"zh-Hans": "四川省广安市岳池县", "en": "Yuechi County, Sichuan"}}
-"""The third district of the demo's guides. The shipped file cannot have it, because upgraded platforms show that."""
+"""The third district of the demo's guides. The shipped file cannot have it, because platforms without a directory of
+their own show that."""
 _DEMO_HOURS: Final[OpeningHours] = {"periods": [{"days": "working", "times": [["09:00", "12:00"], ["13:00", "17:00"]]}]}
 _ALWAYS: Final[OpeningHours] = {
     "periods": [

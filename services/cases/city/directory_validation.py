@@ -1,5 +1,5 @@
 """The rules for entries of the directory. Only what a change alters is checked, so an entry that came from a places
-file or from releases up to 0.4 can be edited without being corrected first."""
+file can be edited without being corrected first."""
 
 from __future__ import annotations
 

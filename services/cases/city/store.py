@@ -71,8 +71,7 @@ _USES: dict[Kind, dict[str, str]] = {
 
 @dataclass(frozen=True, slots=True)
 class Version:
-    """Revision 0 is the empty city of a new platform. A `directory` of None stands for the places that releases up to
-    0.4 shipped."""
+    """Revision 0 is the empty city of a new platform. A `directory` of None stands for the shipped places file."""
 
     revision: int = 0
     directory: Directory | None = field(default_factory=empty_directory)

@@ -79,7 +79,7 @@ def check_handovers(directory: Directory, before: Successors, after: Successors)
 def check_stranded(
     workload: Sequence[Work], before: tuple[Directory, Successors], after: tuple[Directory, Successors]
 ) -> list[EntryError]:
-    """Refuse to leave work with a closed entry. What releases up to 0.5 have left there blocks no other change."""
+    """Refuse to leave work with a closed entry. Work that is already stranded blocks no other change."""
     closed_before = Closures(before[0])
     closed_after = Closures(after[0])
     stranded = defaultdict[tuple[Kind, str], Counter[str]](Counter)

@@ -1,6 +1,6 @@
 """Where the prefilled answers of a case are from, and what the applicant has done with them. No value is stored here.
 
-An answer without an origin was typed, or was filed under release 0.6 or older.
+An answer without an origin was typed, or its origin was not recorded.
 """
 
 from __future__ import annotations

@@ -40,7 +40,7 @@ def with_responsible(session: Session, event: CaseEvent) -> CaseEvent:
 def list_responsible(case: Placed, history: Sequence[Any], handovers: HandoverHistory) -> dict[int, Responsible]:
     """Return who was responsible for each entry of a case's whole history, by its sequence.
 
-    Releases up to 0.6 did not record it, and neither does the import of running cases.
+    Where an entry does not record it, as after the import of running cases, the handovers decide.
     """
     stored = Responsible(case.department, case.region)
     found = {}

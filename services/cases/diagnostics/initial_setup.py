@@ -1,4 +1,4 @@
-"""Finds that a platform without the demo has no items yet, or those that releases up to 0.4 have left of the demo."""
+"""Finds that a platform without the demo has no items yet, or still has the demo's."""
 
 from __future__ import annotations
 

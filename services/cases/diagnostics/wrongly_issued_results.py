@@ -1,5 +1,5 @@
-"""Finds valid results that releases up to 0.5 should not have issued or restored. They are only listed, because
-only an officer may take something from a citizen."""
+"""Finds valid results that should not have been issued or restored, and that today's checks refuse. They are only
+listed, because only an officer may take something from a citizen."""
 
 from __future__ import annotations
 

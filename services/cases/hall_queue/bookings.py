@@ -199,6 +199,6 @@ def _set_closed(tx: Transaction, hall: str, day: date, *, closed: bool) -> None:
 
 
 def mark_day(session: Session, hall: str, day: date, *, closed: bool) -> None:
-    """The mark holds at once, while replicas still load the directory. Release 0.5 stored only the mark."""
+    """The mark holds at once, while replicas still load the directory."""
     store.lock_day(session, hall, day)
     session.execute(store.hall_days.update().filter_by(hall=hall, day=day).values(closed=closed))

@@ -26,7 +26,7 @@ from services.cases.catalogue.validation.step_warnings import ALWAYS_LATE
 from services.cases.catalogue.validation.unprovided_documents import UNPROVIDED
 
 _REFUSED: Final = (UNPROVIDED, ALWAYS_LATE, RULE_MISSING, *NEVER_APPROVES)
-"""The review refuses these. For files they stay warnings, because release 0.9 published such files."""
+"""The review refuses these. For files they stay warnings, because files that a city has published must still load."""
 _NAMING: Final = ("field", "name", "document", "part", "need", "other", "path", "pointer")
 """The arguments of messages that have codes in them."""
 

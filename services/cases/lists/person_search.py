@@ -116,7 +116,7 @@ def list_cases_of(
 
 
 def _find_naming(tx: Transaction, reference: str | None, values: dict[str, Any]) -> list[str]:
-    """Cases of releases up to 0.8 have only the hashes of holders, so each candidate's own answers decide."""
+    """A case may have only the hashes of holders, so each candidate's own answers decide."""
     document = identity_documents.recognized(reference or "")
     if document is None or not tx.actor.is_page:
         return []

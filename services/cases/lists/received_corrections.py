@@ -1,6 +1,6 @@
 """Finds the cases that have come back with a correction, and on which no officer has worked since.
 
-The history is the source, so corrections that release 0.8 has received count, too.
+The history is the source, so no mark has to be kept in step with it.
 """
 
 from __future__ import annotations

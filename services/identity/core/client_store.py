@@ -18,7 +18,8 @@ _ROW = clients.c
 
 @dataclass(frozen=True, slots=True)
 class ListedClient:
-    """`use_recorded_since` is when the client was added, or the upgrade to 0.7 for an older one."""
+    """`use_recorded_since` is when the client was added, or when the platform began to record uses, if that is
+    later."""
 
     client: Client
     use_recorded_since: datetime

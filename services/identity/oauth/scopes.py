@@ -14,7 +14,7 @@ from services.identity.oauth.claims import CLAIMS
 
 _OPTIONAL_SCOPES = frozenset((*CLAIMS, "offline_access", RECORDS_SCOPE))
 """Scopes that are ignored if a client requests them without having registered them. Many libraries request them for
-every client. Releases up to 0.8 did not know `records`, and so ignored it, too.
+every client. A client may also mean something of its own by `records`.
 
 The standard allows this: clients must not rely on the claims that a scope gives (OpenID Connect Core, section 5.4), and
 `offline_access` is ignored where it is not possible (section 11). The token response lists the scopes that the client

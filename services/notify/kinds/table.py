@@ -383,8 +383,8 @@ KINDS: Final[Mapping[str, Kind]] = _by_name(
 )
 
 UNLISTED: Final = Kind("", ACTION, Audience.PERSON, pages.CASE, (*fields.APPOINTMENT, "department"), Reference.CASE)
-"""How a stored row is read whose name the table lacks: a security notice, a digest, or a kind of another release. It
-demands action, so that nobody can switch it off by mistake."""
+"""How a stored row is read whose name the table lacks: a security notice, a digest, or a kind that is no longer sent.
+It demands action, so that nobody can switch it off by mistake."""
 
 
 def kind_of(name: str) -> Kind:

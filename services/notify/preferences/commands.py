@@ -1,8 +1,8 @@
 """Saves people's notification preferences, and handles unsubscribe links.
 
-The field `channels` switches whole channels on and off. API clients written for release 0.1 know only this field. The
-field `topics` says on which channels each topic is sent. It does not change if a client sends only `channels`. So if
-such a client switches a channel off and on again, the same topics are sent on it as before.
+The field `channels` switches whole channels on and off. An API client may send only this field. The field `topics` says
+on which channels each topic is sent. It does not change if a client sends only `channels`. So if a client switches a
+channel off and on again, the same topics are sent on it as before.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Fills in who has served, for encounters and invitations whose events are of release 0.6 or older.
+"""Fills in who has served, for encounters and invitations whose events do not say so, such as replayed ones.
 
 Rated ones stay, because their ratings were counted for the stored department, and published counts are never taken
 back: the difference could reveal one rater.

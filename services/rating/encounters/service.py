@@ -47,7 +47,7 @@ class EncounterEntrypoints(RatingBase):
 
     list_anonymous_ratings = rpc_in_transaction(queries.list_anonymous_ratings)
     list_rating_marks = rpc_in_transaction(queries.list_rating_marks)
-    # in these released names, a "place" is a venue
+    # in these names, a "place" is a venue
     add_place = rpc_in_transaction(venues.add_place)
     remove_place = rpc_in_transaction(venues.remove_place)
     list_places = rpc_in_transaction(venues.list_places)

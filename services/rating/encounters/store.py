@@ -1,7 +1,6 @@
 """The tables of encounters, the times when somebody was served, and of the ratings that people gave under their names.
 
-Ratings of closed cases are rows of `ratings`, where they have been since release 0.1. All others are rows of
-`encounter_ratings`.
+Ratings of closed cases are rows of `ratings`. All others are rows of `encounter_ratings`.
 """
 
 from __future__ import annotations
@@ -33,8 +32,8 @@ _VALUES: Final = (
     " nullif(:responsible, '-'), :township"
 )
 
-# events of release 0.1 do not have the hall, so take it from the case that is shown; the township stays
-# with the region, because the case may have been transferred since
+# an event may lack the hall, so take it from the case that is shown; the township stays with the region, because the
+# case may have been transferred since
 _CLAIM = text(
     f"""
     INSERT INTO encounters ({_COLUMNS}, is_rated) VALUES ({_VALUES}, true)

@@ -136,7 +136,7 @@ def count_opinion(tx: Transaction, opinion: Opinion, before: Opinion | None = No
         values = {"number": opinion.number, "encounter": opinion.encounter}
         for row in tx.session.execute(_GIVEN, values):
             given = {"channel": row.channel, "hall": row.hall, "month": day_of(row.rated_at).replace(day=1)}
-            # releases up to 0.6 counted it for the stored department
+            # without `responsible`, it was counted for the stored department
             given["served_at"] = Office(row.responsible, row.region) if row.responsible else None
             opinion, before = replace(opinion, **given), replace(before, **given)
     count(tx.session, changes_of(opinion, before))

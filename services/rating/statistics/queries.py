@@ -11,37 +11,37 @@ from services.rating import domain
 from services.rating.statistics import store
 from services.rating.statistics.region_rows import sum_districts, sum_own
 from services.rating.statistics.validation import MONTHS, Known, before, errors_of, month_of
-from services.rating.statistics.views import ranked, released_view, row_view
+from services.rating.statistics.views import item_statistics_view, ranked, row_view
 from services.rating.transaction import Transaction
 
-RELEASED: Final = frozenset({"item", "department"})
-"""The filters that release 0.1 knew. A request that has only these gets no error for an unknown department, but a
+ITEM_FILTERS: Final = frozenset({"item", "department"})
+"""The filters of the statistics by item. A request that has only these gets no error for an unknown department, but a
 response without statistics."""
 
 
 def get_statistics(tx: Transaction, filters: Mapping[str, str | None]) -> dict[str, Any]:
-    """Return the public statistics twice: in the format of release 0.1, and in `figures` as pages show them.
+    """Return the public statistics twice: by item in `items`, and in `figures` as pages show them.
 
     Both come from the same snapshot. Raise `InvalidInput` for a filter value without statistics, unless the request has
-    only the filters of release 0.1.
+    only `ITEM_FILTERS`.
     """
-    released = get_released(tx, filters.get("item"), filters.get("department"))
+    by_item = list_item_statistics(tx, filters.get("item"), filters.get("department"))
     statistics = get_figures(tx, filters)
     errors = statistics.pop("faults")
-    if errors and any(value for name, value in filters.items() if name not in RELEASED):
+    if errors and any(value for name, value in filters.items() if name not in ITEM_FILTERS):
         raise InvalidInput(errors)
-    return released | {"figures": None if errors else statistics}
+    return by_item | {"figures": None if errors else statistics}
 
 
-def get_released(tx: Transaction, item: str | None, department: str | None) -> dict[str, Any]:
-    """Return the public statistics in the format of release 0.1, from the counts of the current snapshot. Items with
-    too few ratings are left out, like those without any."""
+def list_item_statistics(tx: Transaction, item: str | None, department: str | None) -> dict[str, Any]:
+    """Return the public statistics by item, from the counts of the current snapshot. Items with too few ratings are
+    left out, like those without any."""
     if not all(domain.is_name(name) for name in (item, department) if name is not None):
         return {"items": [], "next": None}
     counts = store.count_items(tx.session, item or None, department or None)
     hiding = Suppression(tx.settings.figures_smallest_count)
     shown = [statistics for statistics in domain.statistics_of(counts) if hiding.shown(statistics.count)]
-    return {"items": [released_view(statistics, hiding) for statistics in shown], "next": None}
+    return {"items": [item_statistics_view(statistics, hiding) for statistics in shown], "next": None}
 
 
 def get_figures(tx: Transaction, filters: Mapping[str, str | None]) -> dict[str, Any]:

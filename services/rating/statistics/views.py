@@ -45,9 +45,9 @@ def row_view(row: Counts, columns: Sequence[str], hiding: Suppression) -> dict[s
     }
 
 
-def released_view(statistics: ItemStatistics, hiding: Suppression) -> dict[str, Any]:
-    """Return the statistics of one service item in the format of release 0.1. They hide what the other statistics in
-    the same response hide: such a number is None."""
+def item_statistics_view(statistics: ItemStatistics, hiding: Suppression) -> dict[str, Any]:
+    """Return the statistics of one service item. They hide what the other statistics in the same response hide: such a
+    number is None."""
     if hiding.smallest == 1:
         average: float | None = statistics.average
         good_rate: float | None = statistics.good_rate

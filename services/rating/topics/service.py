@@ -8,7 +8,7 @@ from services.rating.topics import nightly_job, queries
 
 
 class TopicEntrypoints(RatingBase):
-    # in these released names, "said" means the common topics of ratings and messages, and their texts
+    # in these names, "said" means the common topics of ratings and messages, and their texts
     get_said = rpc_in_transaction(queries.get_said)
     list_said = rpc_in_transaction(queries.list_said)
 

@@ -18,7 +18,7 @@ from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, N
 from onehall.contracts.events import CaseClosed
 from services.rating import queries
 from services.rating.encounters import invitations
-from services.rating.statistics.queries import get_released
+from services.rating.statistics.queries import list_item_statistics
 from tests.support.rating.encounters import rate_closing
 from tests.support.rating.nightly_jobs import NIGHT, pass_night
 from tests.support.rating.transactions import rating_transaction
@@ -98,7 +98,7 @@ def statistics(rating_database):
     def get_statistics(item=None, department=None):
         with rating_database.transaction() as session:
             tx = rating_transaction(session, figures_smallest_count=1)
-            return get_released(tx, item, department)["items"]
+            return list_item_statistics(tx, item, department)["items"]
 
     return get_statistics
 

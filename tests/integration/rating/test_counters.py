@@ -170,7 +170,7 @@ def test_a_rating_that_is_changed_elsewhere_counts_where_it_was_given(rating_dat
         before, opinion = (opinion_of(department, score, **later) for score in (3, 5))
         counters.count_opinion(rating_transaction(session), opinion, before)
     april = date(2026, 4, 1)
-    assert counted("month", "hall", "channel") == {(april, "", "app"): {"score_5": 1}}
+    assert counted("month", "hall", "channel") == {(april, "", ""): {"served": 1}, (april, "", "app"): {"score_5": 1}}
 
 
 def test_the_migration_counts_what_is_stored(old_database):

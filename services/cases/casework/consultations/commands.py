@@ -180,7 +180,7 @@ def expire(tx: Transaction, due: Due) -> None:
         return
     found = next((each for each in _open(tx, case) if each.id == due.key), None)
     if found is None or case.status in states.ENDED:
-        # release 0.3 may have ended the case without ending its questions
+        # a stored case may have ended with its questions still open
         follow(tx, case)
         return
     store.end(tx, found, MISSED, tx.now, None, None)

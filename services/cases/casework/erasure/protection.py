@@ -142,7 +142,7 @@ def load_protection(tx: Transaction, case: Case, issued: Sequence[tuple[Result, 
 
 
 def _was_approved(tx: Transaction, case: Case) -> bool:
-    """Imported cases and those of the first releases were approved without a result."""
+    """An approved case may have no result, as when it was imported."""
     if case.decision == "approved":
         return True
     return any(entry.event == CaseApproved.type for entry in cases.load_history(tx, case.number))

@@ -1,8 +1,8 @@
 """The codes and links for the progress of a case. They are computed with a key, so none is stored.
 
 A code has ten characters, made by format-preserving encryption. With the key the platform computes the case number from
-it, so nobody has to type the number. Renewing a code raises the number of renewals that it contains. Codes of releases
-up to 0.2 have twelve characters, and need the case number.
+it, so nobody has to type the number. Renewing a code raises the number of renewals that it contains. Receipts may also
+show a code of twelve characters, which needs the case number.
 
 A link is for emails. It shows the same progress as a code, but only for some time, and cannot be used for anything
 else.
@@ -95,13 +95,13 @@ class ProgressKeys:
         """Return the progress code of a case, as text such as `abcde-fghjk`."""
         index = _index_of(number, renewals)
         if index is None:
-            return readable_codes.formatted(_legacy_code(self._legacy_keys[0], number, renewals))
+            return readable_codes.formatted(_long_code(self._legacy_keys[0], number, renewals))
         return readable_codes.formatted(_characters(self._permutations[0].apply(index), _LENGTH))
 
     def is_right(self, number: str, renewals: int, code: str) -> bool:
         """Return whether the code is right, in any spelling. The comparison takes constant time."""
         given = readable_codes.read(code).encode()
-        right = [hmac.compare_digest(given, _legacy_code(key, number, renewals).encode()) for key in self._legacy_keys]
+        right = [hmac.compare_digest(given, _long_code(key, number, renewals).encode()) for key in self._legacy_keys]
         return any((*right, Decoded(number, renewals) in self.decode_code(code)))
 
     def decode_code(self, code: str) -> list[Decoded]:
@@ -170,9 +170,8 @@ def _decode_index(index: int) -> Decoded:
     return Decoded(build_case_number(_FIRST_DAY + timedelta(days=days), running), renewals)
 
 
-def _legacy_code(key: bytes, number: str, renewals: int) -> str:
-    """Return the code of a case as releases up to 0.2 made it: 59 of the 256 bits of a hash, as characters of the
-    alphabet."""
+def _long_code(key: bytes, number: str, renewals: int) -> str:
+    """Return the twelve-character code of a case: 59 of the 256 bits of a hash, as characters of the alphabet."""
     message = f"{number}\0{renewals}".encode("utf-8", "surrogatepass")
     return _characters(int.from_bytes(hmac.digest(key, message, "sha256"), "big"), readable_codes.LENGTH)
 

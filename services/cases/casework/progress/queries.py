@@ -51,7 +51,7 @@ def follow_link(tx: Transaction, keys: ProgressKeys, link: object) -> dict[str, 
 def find(tx: Transaction, keys: ProgressKeys, number: object, code: object) -> Case | ServiceError:
     """Return the case that the code opens, or an error that the caller raises after the commit.
 
-    Without a number, the case is found by the code alone; codes of releases up to 0.2 need the number. An unknown
+    Without a number, the case is found by the code alone; codes of twelve characters need the number. An unknown
     number, a wrong code and a withdrawn code give the same error after the same amount of work.
     """
     case_number, given = typed.case_number(str(number))[:_MAX_NUMBER_LENGTH].replace("\0", ""), str(code)

@@ -1,7 +1,7 @@
 """Follows today's families with what is scheduled for the end of a licence: the holder's reminder, and the warning to
 staff that a renewal is about to be deemed granted.
 
-A timer does this, so filing costs nothing, and it does not matter which release has issued or filed something.
+A timer does this, so filing costs nothing, and it does not matter when something was issued or filed.
 """
 
 from __future__ import annotations

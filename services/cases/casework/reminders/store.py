@@ -14,7 +14,7 @@ from chassis.db.database import Session
 APPLYING: Final = "remind-applying"
 """The name of the scheduled events. Their keys are the account, the item and the day."""
 
-# release 0.3 scheduled only one message for each person and item, without the day
+# a stored key may lack the day
 _OF = "name = :name AND (key = :whose OR starts_with(key, :whose || ' '))"
 _COUNT = text(f"SELECT count(*) FROM schedule WHERE {_OF}")  # noqa: S608
 _LIST = text(

@@ -22,7 +22,7 @@ def find_entries(tx: Transaction, found: LoadedCase, history: Sequence[HistoryEn
         return None
     events_since = {entry["event"] for entry in history if entry["sequence"] > saved.sequence}
     if CaseApproved.type in events_since:
-        # They come from a page that was opened before the approval, or release 0.8 has approved and left them.
+        # They come from a page that was opened before the approval, or the approval has left them.
         return None
     if saved.author != tx.actor.hand or events_since.intersection(CORRECTIONS):
         return saved.entries | {"ticks": []}

@@ -90,7 +90,7 @@ class _EarlierItems:
         return code if is_made or (head["item_code"] or head["variant_code"]) in ("", code) else None
 
     def by_item_code(self, head: Row, source: Source) -> str | None:
-        """Release 0.4 made one item of all variants. And a spreadsheet drops the leading zeros of a code."""
+        """A stored item may stand for all variants. And a spreadsheet drops the leading zeros of a code."""
         code, bare = head["item_code"], bare_number(head["item_code"])
         if code in self._items:
             return None if "official_code" in self._items[code] else code

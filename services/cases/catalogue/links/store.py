@@ -21,7 +21,7 @@ _LOAD: Final = text(
     SELECT (SELECT json_agg(json_build_array(name, item, types, holder, own_in, parts)) FROM document_links) AS links,
         (SELECT json_agg(linked) FROM (
             SELECT item, json_object_agg(situation, effect) AS effects, type, is_unlimited, is_handed_back,
-                -- release 0.6 did not ask, and printed
+                -- null means that nobody was asked, and the result is printed
                 is_printed IS NOT false AS is_printed, record_type, once_per, benefit
             FROM result_links
             GROUP BY item, type, is_unlimited, is_handed_back, result_links.is_printed, record_type, once_per, benefit

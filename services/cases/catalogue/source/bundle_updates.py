@@ -43,7 +43,7 @@ def list_errors(session: Session, new: Mapping[str, Description]) -> list[ItemEr
 
 
 def list_missed_changes(session: Session) -> list[ItemError]:
-    """Return what open bundles ask in outdated words today. Releases up to 0.5 let a part change without them."""
+    """Return what open bundles ask in outdated words today. A published part may have changed without them."""
     errors: list[ItemError] = []
     for code, bundle in store.load_open_bundles(session).items():
         changes = find_changes(store.load_as_last_offered(session, code), _load_parts(session, bundle))

@@ -100,7 +100,7 @@ remark:
       hint: {zh-Hans: 还有什么要告诉工作人员的，可以写在这里, en: Write here anything else that the office should know.}
       kind: long-text
       optional: true
-# of a report without documents and questions. It is optional, because released clients do not answer it
+# of a report without documents and questions. It is optional, because API clients need not answer it
 report:
   title: {zh-Hans: 备案或报告, en: Your report}
   asks:

@@ -46,7 +46,7 @@ def add_licence_question(item: dict[str, Any]) -> dict[str, Any]:
 
 
 def _compile_further(item: dict[str, Any], result: ItemResult) -> dict[str, Any]:
-    """These questions are optional, because released clients do not answer them."""
+    """These questions are optional, because API clients need not answer them."""
     form = item["form"]
     labels = form["properties"].get(SITUATION, {}).get("x-labels", {})
 

@@ -3,8 +3,8 @@
 Files and drafts that break these rules are refused. An import or a changed link is not, because one service must not
 hold up a city's whole list. So every filing checks for obstacles again.
 
-Files that release 0.6 has published must still load. So what it has allowed is a warning in a file (`NEVER_APPROVES`),
-and only the review refuses it.
+Files that a city has published must still load. So `NEVER_APPROVES` are warnings in a file, and only the review refuses
+them.
 """
 
 from __future__ import annotations

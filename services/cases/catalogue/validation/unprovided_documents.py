@@ -1,6 +1,6 @@
 """Finds documents that the applicant is not asked for, and that nothing fetches either.
 
-Releases up to 0.5 published them, so a file gets only a warning. The editor refuses a required one.
+Published items may have them, so a file gets only a warning. The editor refuses a required one.
 """
 
 from __future__ import annotations

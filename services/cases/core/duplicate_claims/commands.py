@@ -41,7 +41,7 @@ def backfill_hashes(
     keys: Collection[str] | None = None,
     read: dict[str, str] | None = None,
 ) -> int:
-    """Releases up to 0.3 stored no hashes, and an item may name other answers than before (`FormIndex.backfill`)."""
+    """A case may have no hashes, and an item may name other answers than before (`FormIndex.backfill`)."""
     rules = [_make_rule(catalogue, ciphers, item) for item in catalogue.all() if item.counts_once]
     return _INDEX.backfill(database, ciphers, rules, keys, read)
 

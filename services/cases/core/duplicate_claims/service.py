@@ -16,6 +16,6 @@ class DuplicateClaimEntrypoints(CasesBase):
 
     @timer(interval=300, wakes_on="catalogue_revision")
     def count_older_answers(self) -> None:
-        """Read the answers of cases that were filed before their item named any, or by releases up to 0.3."""
+        """Read the answers of cases without hashes, such as those that were filed before their item named any."""
         catalogue = self._newest_catalogue()
         commands.backfill_hashes(self.database, catalogue, ciphers_of(*self._cases_keys), read=_READ)

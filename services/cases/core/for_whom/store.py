@@ -1,4 +1,4 @@
-"""The encrypted column `cases.for_whom`. It is null if nobody was asked, as in all cases of releases up to 0.7."""
+"""The encrypted column `cases.for_whom`. It is null if nobody was asked."""
 
 from __future__ import annotations
 

@@ -42,7 +42,7 @@ def list_for_cases(
         for entry in entries[case.number]:
             key = (case.number, entry.sequence)
             change = _describe_entry(tx, item, entry, saved.get(key))
-            # release 0.8 kept no version if only `for_whom` had changed
+            # there may be no saved version if only `for_whom` had changed
             if key in saved or change["changed"] != []:
                 changes[case.number].append(change)
     return changes

@@ -1,7 +1,7 @@
 """Loads and saves the encrypted answers before and after each correction.
 
-A row has both forms, because a correction by release 0.5 or older leaves no row. With the earlier form alone, its
-changes would be taken for those of the correction before it.
+A row has both forms, because a correction in the history may have no row. With the earlier form alone, its changes
+would be taken for those of the correction before it.
 """
 
 from __future__ import annotations

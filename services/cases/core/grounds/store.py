@@ -1,8 +1,6 @@
 """The table `decision_grounds`. Every decision issues one result, so the result's id is the key.
 
 Grounds are loaded with their result (`documents.results.store`), and so share its cipher.
-
-They are not part of the result's content, because a release fails on keys there that it does not know.
 """
 
 from __future__ import annotations
@@ -56,7 +54,7 @@ def decrypt(cipher: DataCipher, result: str, content: bytes) -> Grounds:
         warnings=saved["warnings"],
         steps_not_passed=saved["steps_not_passed"],
         printed_reason=saved["printed_reason"],
-        # releases up to 0.8 recorded none
+        # stored grounds may lack this member
         unconfirmed=saved.get("unconfirmed", ()),
     )
 

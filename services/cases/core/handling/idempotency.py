@@ -38,7 +38,7 @@ def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
     free = cooldown_keys.claim(tx.session, (any_with_key, this_with_key), KEY_TTL, tx.now)
     if any_with_key in free:
         return False
-    # the first request may be older than the current key, and releases up to 0.9 may have claimed the unkeyed digest
+    # the first request may be older than the current key, and its stored claim may be the unkeyed digest
     if this_with_key in free and not cooldown_keys.is_any_taken(tx.session, {unkeyed, *keyed} - free, tx.now):
         raise IdempotencyKeyReused(key)
     # the lock makes this commit wait until the standby has the first request (`services.cases.filing.idempotency`)

@@ -1,7 +1,6 @@
 """For whom a reopened case was approved. They may have been paid, whomever the case names after a correction.
 
-Results and form versions already record this, also for the cases of releases up to 0.8. Their stores depend on this
-package, so the few keys are read here.
+Results and form versions already record this. Their stores depend on this package, so the few keys are read here.
 """
 
 from __future__ import annotations
@@ -55,7 +54,7 @@ def _decrypt(cipher: DataCipher, row_id: object, content: bytes | None) -> dict[
 
 
 def _read_person(result: dict[str, Any]) -> ForWhom:
-    # results of releases up to 0.7 have no particulars
+    # a result without particulars names nobody else
     particulars = result.get("particulars") or {}
     for_whom = ForWhom()
     if relation := particulars.get("relation"):

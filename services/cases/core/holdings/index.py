@@ -121,7 +121,7 @@ def backfill_holders(
     keys: Collection[str] | None = None,
     read: dict[str, str] | None = None,
 ) -> int:
-    """Releases up to 0.6 stored no hashes, and a service may have begun to count (`FormIndex.backfill`)."""
+    """A case may have no hashes, and a service may have begun to count (`FormIndex.backfill`)."""
     read = {} if read is None else read
     with database.transaction() as session:
         codes = store.list_items_with_cases(session, [item.code for item in catalogue.all()])
@@ -197,7 +197,7 @@ def _list_subject_texts(catalogue: Catalogue, subject: Subject, applicant: str) 
         if number:
             texts.append(domain.make_person_text(number))
     if numbers.credit_code:
-        # closed cases of releases up to 0.5 have no `stated_code`
+        # a closed case may have no `stated_code`
         texts.append(domain.make_company_text(numbers.credit_code))
     texts += map(domain.make_mentioned_text, _list_mentioned(catalogue, subject))
     if subject.account and find_scope(catalogue, subject.item.code).compares_payments:

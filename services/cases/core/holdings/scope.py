@@ -126,7 +126,7 @@ def _list_same_benefit(catalogue: Catalogue, items: Iterable[ServiceItem]) -> li
 
 
 def _list_same_death_benefit(catalogue: Catalogue, items: Iterable[ServiceItem]) -> list[ServiceItem]:
-    """Items up to release 0.9 name no `benefit`. Theirs is the same if they give the same result for a death."""
+    """Items that name no `benefit` pay the same one if they give the same result for a death."""
     results = {_name_death_benefit(item) for item in items} - {None}
     if not results:
         return []

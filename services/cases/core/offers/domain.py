@@ -19,7 +19,7 @@ _CARD_SEEN: Final = frozenset({"id-number", "counter"})
 @dataclass(frozen=True, slots=True)
 class OfferList:
     """`totals` has the sum of each amount, without the rows that were cancelled one by one. `ticked` has the groups of
-    earlier grants that the approver has said paid another period. Release 0.6 did not ask, and left it None."""
+    earlier grants that the approver has said paid another period. It is None if the approver was not asked."""
 
     id: str
     item: str

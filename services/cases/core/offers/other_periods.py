@@ -24,7 +24,7 @@ def find_other_periods(tx: Transaction, number: str, grants: Collection[str]) ->
 def is_other_period(own: OfferList, offer: Offer, grant: str, granted_from: OfferList | None) -> bool:
     if own.ticked is not None or own.approved_at is None:
         return grant in offer.ticked_cases
-    # Release 0.6 showed the approver the other lists, and granted each by itself.
+    # An approver who was not asked saw the other lists, and approved each by itself.
     if granted_from is None or granted_from.id == own.id or granted_from.status == "cancelled":
         return False
     is_earlier = granted_from.approved_at is not None and granted_from.approved_at < own.approved_at

@@ -14,7 +14,7 @@ from services.cases.documents.applicant_identity.filer import unknown_filer
 
 
 def get_filed_by(tx: Transaction, found: LoadedCase) -> FiledBy:
-    """The caller checks the reader. Imported cases, and those of releases up to 0.5, have no record."""
+    """The caller checks the reader. A case may have no record, as when it was imported."""
     case = found.case
     record = store.decrypt(tx, case.joint or case.number, found.filer)
     matches = record["matches"] if record else []

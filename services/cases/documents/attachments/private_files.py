@@ -31,7 +31,7 @@ def is_private_document(tx: Transaction, target: UploadTarget, code: object) -> 
 
 
 def may_reuse(actor: Actor, file: Attachment) -> bool:
-    """Any file may show something of its uploader. Releases up to 0.5 did not record who that was."""
+    """Any file may show something of its uploader. If that person was not recorded, no member of a company may."""
     return not actor.is_company or (file.uploaded_by is not None and file.uploaded_by == actor.member)
 
 

@@ -45,8 +45,7 @@ def lock_to_change(tx: Transaction, number: str) -> Case:
 
 
 def pending_in(files: Iterable[Attachment]) -> list[Attachment]:
-    """Return the complete files that wait for an approval. The last one counts: there are several only if release 0.4
-    has stored one."""
+    """Return the complete files that wait for an approval. If several are stored, the last one counts."""
     return [each for each in files if each.document == RESULT_DOCUMENT and each.status != domain.UPLOADING]
 
 

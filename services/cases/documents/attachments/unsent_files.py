@@ -1,7 +1,7 @@
 """Discards files that were uploaded to a case and never sent: those for a correction, photos for an answer, and a
 result that was not issued. They are no part of the case's record.
 
-A sweep finds them, so it does not matter in which way, or under which release, their case has ended.
+A sweep finds them, so it does not matter how or when their case has ended.
 """
 
 from __future__ import annotations

@@ -306,7 +306,7 @@ def _select_relation(basis: Basis, concerned: ConcernedPerson | None) -> Relatio
     if not is_replaced or relation in (None, Relation.SELF):
         return relation
     # Without a relation, a certificate would count as the applicant's own (`holder.is_for_concerned`). `ADULT` says
-    # only that it is somebody else, and has the neutral title in every release that reads relations.
+    # only that it is somebody else, and has the neutral title.
     return Relation.ADULT if basis.plan.form == domain.CERTIFICATE else None
 
 

@@ -82,11 +82,11 @@ class Content:
     ended_licence: Mapping[str, str] = field(default_factory=dict)
     """The name of the type of licence that a decision cancels."""
     particulars: Particulars | None = None
-    """Releases up to 0.7 recorded none."""
+    """None if they were not recorded."""
     remedy: Mapping[str, Any] | None = None
-    """Only a refusal and a reply to a request for government information have one. Releases up to 0.8 recorded none."""
+    """Only a refusal and a reply to a request for government information have one, unless it was not recorded."""
     grounds: Grounds | None = field(default=None, compare=False)
-    """They have a row of their own. Releases up to 0.6 recorded none."""
+    """They have a row of their own. None if they were not recorded."""
 
     @property
     def unconfirmed(self) -> list[str]:
@@ -153,7 +153,7 @@ class Result:
     file_sha256: str | None = None
     """The digest of the file that the office has issued with an approval."""
     company: HoldingCompany | None = field(default=None, compare=False)
-    """The holder at the decision. It is None for a person, and in results of release 0.5."""
+    """The holder at the decision. It is None for a person, and if it was not recorded."""
     valid_from: date | None = None
     """The first valid day, if the application or the officer has named one."""
     region: str = ""

@@ -183,7 +183,8 @@ def is_replaced(
 
 
 def find_company_name(result: Result, content: Content, item: ServiceItem) -> str | None:
-    """Return the holding company's name on the document. Release 0.5 printed one only if the form asked for it."""
+    """Return the holding company's name on the document. Without a recorded `company`, it has one only if the form
+    asked for it."""
     if result.company:
         return result.company["name"]
     if not is_company(result.holder):

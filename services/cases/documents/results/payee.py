@@ -64,7 +64,7 @@ def record_correction(tx: Transaction, number: str) -> None:
 
 
 def record_author(tx: Transaction, number: str, author: Route | Literal["unknown"]) -> None:
-    """A case without an answer gets no record, because it must stay as releases up to 0.7 would have stored it."""
+    """A case without an answer gets no record, because the empty column means that nobody was asked."""
     stored = for_whom_store.load(tx.session, tx.ciphers.for_whom, number)
     if stored != ForWhom():
         for_whom_store.save(tx.session, tx.ciphers.for_whom, number, replace(stored, account_author=author))

@@ -72,7 +72,7 @@ def list_grounds(issued: Issued) -> dict[str, Ground]:
 
 
 def _infer_unrecorded(issued: Issued, name: str) -> Ground:
-    """An automatic approval of release 0.6 has compared nothing for certain but who the applicant is."""
+    """An automatic approval without recorded grounds has compared nothing for certain but who the applicant is."""
     description = issued.item.description
     if name == PERIOD:
         return STATEMENT if "validity" in description.get("result", {}) else OFFICE

@@ -170,7 +170,7 @@ def fields_with_holder(result: Result, content: Content, item: ServiceItem) -> l
     ):
         stated = [field for field in fields if known[field["name"]].get(applicant_facts.MARK) == fact]
         first += stated or [{"name": name, "title": title, "value": value, "format": None, "labels": {}}]
-    # what was issued during the upgrade from 0.5 has the company's name in place of the member's, too
+    # a stored result may have the company's name in place of the member's, too
     personal = holder.list_agent_fields(item, result.company)
     others = [field for field in fields if field not in first and field["name"] not in personal]
     if holder.is_for_person(result.company):
@@ -278,7 +278,7 @@ def verified_view(
     return _public(result, content, item, day, issuer) | {
         "fields": [*_list_result_name(result, content, item), *public],
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
-        # the API has had this member since release 0.1
+        # the API promises this member, but the reason is not public
         "end_reason": None,
     }
 
@@ -329,7 +329,7 @@ def _list_result_name(result: Result, content: Content, item: ServiceItem) -> li
 
 
 def _is_new(content: Content) -> bool:
-    """Results of releases up to 0.6 have no grounds. They may be sealed, so they go on showing what they showed."""
+    """Results without recorded grounds may be sealed, so they go on showing what they showed."""
     return content.grounds is not None
 
 

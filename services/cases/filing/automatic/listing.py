@@ -51,7 +51,7 @@ def claim_listing(tx: Transaction, case: Case, subject: Subject) -> Listing:
     # a draft that was begun before the words changed is filed under its own version
     if granted is None or fit_to_item(tx, offer, tx.catalogue.get(case.item)) is None:
         return Listing(reasons=("offer-outdated",))
-    # release 0.6 saved such rows
+    # an upload refuses such rows, but a stored list may have them
     if grants_nothing(item.description, granted):
         return Listing(reasons=("offer-zero",))
     return Listing(granted=granted)

@@ -113,7 +113,7 @@ def _compare_evidence(
             yield evidence.document, DocumentComparison()
         fields = listed_documents.reveal(content).fields
         if evidence.origin == CERTIFICATE:
-            # release 0.6 has also copied into drafts what the certificate's holder had only stated
+            # stored evidence may also have what the certificate's holder had only stated
             fields = {name: fields[name] for name in proved.get(evidence.origin_id or "", ()) if name in fields}
         if evidence.status == USED and is_good(evidence, filing_day(tx.now)) and fields:
             usable = replace(content, fields=fields)

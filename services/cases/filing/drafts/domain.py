@@ -163,8 +163,8 @@ class Draft:
     """The version of the item that has the words of each answer in `left_over`."""
     members: Members | None = None
     authors: Mapping[str, str] = field(default_factory=dict)
-    """Who has last changed each bank account, and what was typed in `silent_sessions`. Releases up to 0.6 did not
-    record it."""
+    """Who has last changed each bank account, and what was typed in `silent_sessions`. Without an entry, the author is
+    unknown."""
     prefills: Mapping[str, Prefill] = field(default_factory=dict)
     """By the name of the question or the group."""
     about: tuple[Known, ...] = ()

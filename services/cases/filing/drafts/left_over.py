@@ -50,7 +50,7 @@ def _number_rows(draft: Draft) -> dict[str, list[str]]:
 
 
 def _find_versions(tx: Transaction, draft: Draft) -> dict[str, ServiceItem]:
-    """Releases up to 0.5 stored no version. Then it is the last one that could have this answer, which is lost now."""
+    """If no version is stored, it is the last one that could have this answer, which is lost now."""
     found = {key: tx.item(draft.item, version) for key, version in draft.left_over_versions.items()}
     unknown = {key: value for key, value in draft.left_over.items() if key not in found}
     if not unknown:

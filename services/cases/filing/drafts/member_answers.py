@@ -1,7 +1,7 @@
 """Members share a company's draft, but each has their own answers to the questions about the agent.
 
-Reading a colleague's draft therefore takes nothing from them. Releases up to 0.5 did not record whose answers a draft
-has, so their drafts are shared as a whole.
+Reading a colleague's draft therefore takes nothing from them. A draft that does not record whose answers it has is
+shared as a whole.
 """
 
 from __future__ import annotations

@@ -21,7 +21,7 @@ _EARLIER: Final = (facts.CASE, facts.CERTIFICATE)
 
 
 def record(before: Draft, draft: Draft, filled: Mapping[str, str]) -> Draft:
-    """Return the draft with the values that a save has `filled` in. Drafts of release 0.6 have only their sources."""
+    """Return the draft with the values that a save has `filled` in. A stored draft may have only their sources."""
     prefills = {name: Prefill(source, before.form[name]) for name, source in before.sources.items() if "-" not in name}
     prefills |= draft.prefills
     for name, source in filled.items():

@@ -254,7 +254,7 @@ def end_expired_subscriptions(session: Session) -> int:
 
 def withhold_ratings(session: Session) -> None:
     """Take events about ratings out of partners' subscriptions that were made before their owner became a partner, or
-    by release 0.4. This also adds the types of events that are new in this release."""
+    that have them for another reason. This also adds the types of events that their patterns lack."""
     for listed, patterns in store.list_of_partners(session):
         if tuple(patterns) == domain.without_ratings(listed.queue.patterns, listed.owner):
             continue

@@ -64,7 +64,7 @@ class Endpoint:
 
     @property
     def status(self) -> str:
-        # released clients know no other status for an endpoint that gets nothing until it is resumed
+        # the API has no other status for an endpoint that gets nothing until it is resumed
         if self.paused_at is not None or self.disabled_at is not None:
             return "disabled"
         return "active" if self.rests_until is None else "resting"

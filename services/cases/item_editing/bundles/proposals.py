@@ -39,7 +39,7 @@ def with_proposal(tx: Transaction, source: Source) -> Source:
         return source
     parts = load_parts(tx, source)
     changed = {*find_changes(load_published(tx, parts), parts)}
-    # releases up to 0.5 let a part change without its bundle
+    # a published part may have changed without its bundle
     for code in split_by_region(source):
         changed.update(find_changes(catalogue_store.load_as_last_offered(tx.session, code), parts))
     return joint_proposal.complete(source, parts, changed)

@@ -103,7 +103,7 @@ def _unpack(content: bytes) -> Iterator[Content]:
 
 def _unpack_sheet(name: str, rows: list[Any]) -> Table:
     if not rows or rows[0][0]:
-        # release 0.6 packed no marks
+        # without a first row of marks, they are unknown
         return Table(iter(rows), is_text=False, name=name, knows_marks=False)
     table = load_table(rows[0][2])
     marked = dict(table.rows)

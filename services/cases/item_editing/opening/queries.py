@@ -194,7 +194,7 @@ def _selected_by(row: DepartmentItem) -> str:
 
 
 def _mark_office_gaps(tx: Transaction, rows: Sequence[DepartmentItem]) -> list[IncompleteOffice]:
-    """Return the incomplete offices, also those of services that a command or release 0.9 has opened."""
+    """Return the incomplete offices, also those of services that were opened without this check, as by a command."""
     offices: dict[OfficeGap, IncompleteOffice] = {}
     for row in rows:
         if row["state"] == "withdrawn" or row["code"] not in tx.catalogue:

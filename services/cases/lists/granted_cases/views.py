@@ -124,7 +124,7 @@ def _describe_account(tx: Transaction, case: GrantedCase, grant: Grant) -> PaidA
     if grant.revoked_on or case.is_from_offer or case.loaded.is_form_unreadable:
         return None
     payee = find_payee(tx, case.item, case.loaded)
-    # releases up to 0.7 recorded no account in a result
+    # a result without particulars records no account
     account = payee.account if payee else None
     if grant.content.particulars:
         account = grant.content.particulars.account

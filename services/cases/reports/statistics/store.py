@@ -7,9 +7,8 @@ Events are counted after the relay has published them, in the order of their pos
 cases never wait for a lock on these statistics. The position is saved in the same transaction as the counts, so a crash
 cannot skip an event or count it twice. Cases that are older than the statistics are counted in the same way.
 
-An event counts for the department that was responsible when it happened. Months whose events were gone at the upgrade
-from release 0.6 were carried over as that release had counted them, under the departments that the cases are stored
-with.
+An event counts for the department that was responsible when it happened. Months that were carried over without their
+events stay under the departments that the cases are stored with.
 
 Durations in days are small whole numbers, so percentiles are computed exactly from counts. Small counts are not hidden,
 because only the department, operators and leaders see them. A case that was passed to another department counts for the
@@ -63,12 +62,12 @@ _LOCK = text("SELECT position FROM counting_position FOR UPDATE SKIP LOCKED")
 _END = text(
     "SELECT max(position) FROM (SELECT position FROM outbox WHERE position > :begin ORDER BY position LIMIT :most) AS b"
 )
-# Releases up to 0.3 also called cases overdue that waited for their applicant.
+# A stored history may call a case overdue while it waited for its applicant.
 _WAS_OFFICES_TURN: Final = """(
     SELECT event FROM case_history turn WHERE turn.number = {number} AND turn.sequence < {sequence}
     AND turn.event = ANY (CAST(:turns AS text[])) ORDER BY turn.sequence DESC LIMIT 1
 ) IS DISTINCT FROM 'case.provisionally-accepted'"""
-# They also began some limits too early. Only the correction of this has moved a limit that had passed.
+# It may also have a limit that began too early. Only the correction of this has moved a limit that had passed.
 _WAS_LATE: Final = f"""{_WAS_OFFICES_TURN} AND (
     SELECT event FROM case_history later WHERE later.number = {{number}} AND later.sequence > {{sequence}} AND (
         later.event = ANY (CAST(:turns AS text[]))
@@ -76,7 +75,7 @@ _WAS_LATE: Final = f"""{_WAS_OFFICES_TURN} AND (
     ) ORDER BY later.sequence LIMIT 1
 ) IS DISTINCT FROM 'case.limit-moved'"""  # noqa: S608
 # A routing key is `<word>.<word>.<department>.<region>.<kind>.<item>`. A reopening subtracts the end before it, whose
-# event may be gone. `is_carried` says that release 0.6 has counted an event in a month that was carried over.
+# event may be gone. `is_carried` says that an event is already counted in a month that was carried over.
 _HAPPENED = text(
     f"""
     WITH batch AS (

@@ -1,7 +1,7 @@
 """Which answers a correction has changed, and whether staff had asked for that.
 
-The history has the keys of these answers, never their values. A correction by release 0.5 or older has no such
-details, so nobody knows what it changed.
+The history has the keys of these answers, never their values. If a correction has no such details, nobody knows what it
+changed.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ CHANGED: Final = "changed_answers"
 UNREQUESTED: Final = "unrequested_answers"
 FOR_WHOM_CHANGED: Final = "for_whom_changed"
 FOR_WHOM_PARTS: Final = "for_whom_parts"
-"""Which of `person` and `account` have changed. Releases up to 0.9 did not record it."""
+"""Which of `person` and `account` have changed. If it is missing, either may have."""
 
 
 def list_changed(form: Form, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[str]:

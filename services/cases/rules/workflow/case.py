@@ -50,8 +50,8 @@ class Case:
     `stated_code` is the credit code in the form of a person who applies in their own name. `stated_company` is the
     account of the company with that code, if it has one. Neither gives anybody access.
 
-    `is_for_township` says that it was filed for a township or village. It is false for cases of release 0.5 and older,
-    which belong to all officers of the county.
+    `is_for_township` says that it was filed for a township or village. Otherwise the case belongs to all officers of
+    the county, whatever its region.
 
     `is_identified` says that the applicant's own ID card is not needed, and `is_by_representative` that the legal
     representative's is not (`services.cases.documents.prefilling.id_card_waiver`).

@@ -164,7 +164,7 @@ class Procedure:
         """The first step of staff after the acceptance.
 
         It is the step of accepted cases that have none of their own: those imported from a legacy system, and those
-        that releases up to 0.4 left in the step of the acceptance. They are not sent back to their applicants.
+        that are stored in the step of the acceptance. They are not sent back to their applicants.
         """
         step = self.after_acceptance
         for _ in self.steps:

@@ -292,8 +292,8 @@ default, because the real owner of a mistyped address could recover the account.
 
 
 def added(default: Any, description: str) -> Any:
-    """Declare a setting that is stored in plain text beside the encrypted ones, where release 0.5 has put it. It must
-    not be a secret."""
+    """Declare a setting that is stored in plain text beside the encrypted ones, in `added_options`. It must not be a
+    secret."""
     return Field(default=default, description=description, json_schema_extra=_ADDED)
 
 

@@ -151,7 +151,7 @@ def encrypt_options(cipher: Cipher, name: str, options: Options) -> bytes:
 def decrypt_options(cipher: Cipher, kind: Kind, row: UpstreamRow) -> Options:
     """Return the settings of an upstream. Raise `DecryptionError` if they were encrypted with a lost key."""
     stored = json.loads(cipher.decrypt(row.options, row.name.encode())) | row.added_options
-    # a later release may have stored settings that this one does not know
+    # a stored setting that the kind does not have must not lock people out
     return kind.options(**{field: value for field, value in stored.items() if field in kind.options.model_fields})
 
 

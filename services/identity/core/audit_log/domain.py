@@ -54,8 +54,7 @@ class DataAccess:
 
 
 _ADDED_LATER = ("hall", "detail")
-"""Fields that entries from before release 0.1 did not have. They are left out of an entry's hash while they are empty,
-so that the hashes of old entries stay the same."""
+"""These fields are left out of an entry's hash while they are empty. The stored chain depends on that."""
 
 
 @dataclass(frozen=True, slots=True)

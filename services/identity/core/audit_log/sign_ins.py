@@ -1,7 +1,7 @@
 """Records staff's sign-ins and failed attempts in the audit log. Those of citizens are not recorded.
 
-The method and the IP address are in `detail`, as in `method=password,totp ip=192.0.2.7`. Every release hashes that
-field, so all of them can verify the chain. Nothing that was typed is stored, because a wrong name may be a password.
+The method and the IP address are in `detail`, as in `method=password,totp ip=192.0.2.7`. The chain's hashes cover that
+field. Nothing that was typed is stored, because a wrong name may be a password.
 """
 
 from __future__ import annotations

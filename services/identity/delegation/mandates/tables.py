@@ -25,7 +25,7 @@ mandates = Table(
     Column("ended_at", Moment),
     Column("ended_by", Text),
     Column("confirmed_by", Text),  # the clerk who has confirmed the mandate
-    # the client with which it was given. Null if a release up to 0.3 has saved it
+    # the client with which it was given. Null if that was not recorded
     Column("client", Text),
     Column("proof", Text),  # the kind of document by which a clerk has recorded a guardian
     Column("countersigned_by", Text),  # the second clerk of a guardianship

@@ -41,7 +41,7 @@ class AccessDisputeEntrypoints(IdentityBase):
             chain = integrity_check.get_chain(tx.session, tx.keys.cipher(KEY_PURPOSE))
             return {"chain": chain, "changes": changes, "reports": reports}
 
-    # in these released names, a "look" is a data access: an entry of the access log
+    # in these names, a "look" is a data access: an entry of the access log
     report_look = rpc_in_transaction(commands.report_look)
     list_look_reports = rpc_in_transaction(queries.list_reports)
     get_look_report = rpc_in_transaction(queries.get_report)

@@ -56,7 +56,7 @@ def close_account(call: Call, password: str, session: str | None = None) -> None
 def finish_erasures(tx: Transaction) -> bool:
     """Publish `account.erased` for closed accounts whose last access token has expired. Return whether more may wait.
 
-    Until then, a client can still save a draft. This also covers the accounts that releases up to 0.5 have closed.
+    Until then, a client can still save a draft.
     """
     subjects = mark_erased(tx, tx.now - LONGEST_TOKEN, _BATCH_SIZE)
     for subject in subjects:

@@ -179,8 +179,8 @@ def forget_refusal(session: Session, subject: str) -> None:
 
 
 def list_pauses_due(session: Session, upstream: str) -> list[str]:
-    """Return the accounts whose roles must be paused or resumed. The second happens if release 0.4 has stored a
-    sign-in, which left the pause in place."""
+    """Return the accounts whose roles must be paused or resumed. The second happens if a stored sign-in has left the
+    pause in place."""
     found = select(office_posts, _ACCOUNT.roles.label("held"), _ACCOUNT.paused_roles).where(
         _POST.upstream == upstream,
         _ACCOUNT.subject == _POST.subject,

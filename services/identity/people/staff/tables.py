@@ -52,7 +52,7 @@ new_staff = Table(
     Column("department", Text, nullable=False),
     Column("roles", ARRAY(Text), nullable=False),
     Column("added_by", Text),
-    Column("reason", Text),  # null in the rows of 0.9, which are all about a role
+    Column("reason", Text),  # null means that the row is about a role
     Index("new_staff_of_department", "department", "at", "id"),
 )
 """It has no foreign key, so that closing the account does not remove the row."""

@@ -106,7 +106,7 @@ def _load_corrections(tx: Transaction, basis: Basis) -> Corrections:
             break
     licence = basis.approval.licence
     if approved_form is None:
-        # Releases up to 0.5 kept no earlier forms, so any answer may have changed.
+        # Without the earlier form, any answer may have changed.
         return Corrections(frozenset(item.form.questions), is_for_whom_changed, licence, is_purpose_changed=False)
 
     changed = frozenset(name for name in item.form.questions if form.get(name) != approved_form.get(name))

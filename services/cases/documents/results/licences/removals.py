@@ -1,6 +1,6 @@
 """What a successor no longer states, because the applicant has emptied what its licence had filled in.
 
-An answer that is merely missing removes nothing: released API clients send only what changes.
+An answer that is merely missing removes nothing: API clients may send only what changes.
 """
 
 from __future__ import annotations
