@@ -33,9 +33,9 @@ def is_final(key: str) -> bool:
 def list_keys(claims: Mapping[str, Any]) -> frozenset[str]:
     """Return the keys of a token. Its claim `sub` must be the account's permanent id, and not a pairwise one."""
     keys = {f"account:{claims['sub']}", f"client:{claims['client_id']}", f"token:{claims.get('jti')}"}
-    if family := family_of(claims):
+    if family := find_family_id(claims):
         keys.add(f"family:{family}")
-    if visit := visit_of(claims):
+    if visit := find_visit_hash(claims):
         keys.add(f"visit:{visit}")
     if "act" in claims:
         keys.add(f"account:{claims['act']['sub']}")
@@ -44,13 +44,13 @@ def list_keys(claims: Mapping[str, Any]) -> frozenset[str]:
     return frozenset(keys)
 
 
-def family_of(claims: Mapping[str, Any]) -> str | None:
+def find_family_id(claims: Mapping[str, Any]) -> str | None:
     """Return the id of the sign-in that the token comes from, or None for a machine client's token."""
     family_id, dot, _ = str(claims.get("jti")).partition(".")
     return family_id if dot else None
 
 
-def visit_of(claims: Mapping[str, Any]) -> str | None:
+def find_visit_hash(claims: Mapping[str, Any]) -> str | None:
     """Return the hash of the secret that belongs to a citizen's visit at a counter. Return None if the token does not
     belong to a visit."""
     parts = str(claims.get("jti")).split(".")

@@ -104,8 +104,7 @@ def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalog
         action=action,
         title=translate(f"refusal.sure-{worded_as}", name=translate.pick(file["case"]["item_name"])),
         readers=translate(f"refusal.told-{worded_as}"),
-        # leave out an approval, since somebody who wrote one has pressed the wrong button
-        reason=note_in(posted, action) if is_asked_before else "" if reads_as_approval(note) else note,
+        reason=note_in(posted, action) if is_asked_before else _propose_reason(note),
         fault=error,
         ends=[translate(f"refusal.ends-{worded_as}"), *warnings.values(), *form.list_consequences(file, translate)],
         button=translate("second-officer.ask" if is_shared else f"refusal.yes-{worded_as}"),
@@ -113,6 +112,11 @@ def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalog
         texts=[each for each in file.get("texts", ()) if each["used_for"] in form.text_uses],
         fields=[*hidden_fields, ("note", text_in(posted, "note") if is_asked_before else note)],
     )
+
+
+def _propose_reason(note: str) -> str:
+    """Somebody who has written an approval has pressed the wrong button."""
+    return "" if reads_as_approval(note) else note
 
 
 def is_done(file: CaseFile, action: str, note: str, version: int) -> bool:

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.domain.access_keys import DELEGATION_CLAIM, family_of, visit_of
+from chassis.domain.access_keys import DELEGATION_CLAIM, find_family_id, find_visit_hash
 from onehall.contracts.errors import SessionEnded
 from services.identity.authentication.counter_presence import store as presence_store
 from services.identity.authentication.counter_presence.domain import CHANNEL as COUNTER
@@ -59,13 +59,13 @@ def find_live_token(server: Any, text: str) -> LiveToken | None:
     claims = server.issuer.read_access_token(text, server.now)
     if claims is None:
         return None
-    family_id = family_of(claims)
+    family_id = find_family_id(claims)
     if family_id is None:
         is_live = store.is_client_token_live(
             server.session, claims["client_id"], claims["jti"], claims.get("generation", 0)
         )
         return LiveToken(claims) if is_live else None
-    visit = visit_of(claims)
+    visit = find_visit_hash(claims)
     if visit is not None and not presence_store.is_visit_live(server.session, visit, server.now):
         return None
     found = store.get_family_of_token(server.session, family_id, claims["jti"])

@@ -17,7 +17,7 @@ from joserfc import jws, jwt
 from joserfc.errors import JoseError
 
 from chassis.db.database import Session
-from chassis.domain.access_keys import DELEGATION_CLAIM, family_of
+from chassis.domain.access_keys import DELEGATION_CLAIM, find_family_id
 from onehall.contracts import topology
 from onehall.contracts.actors import SILENT, WORK_SCOPE
 from onehall.contracts.events import EvidenceAnswered
@@ -242,7 +242,7 @@ def issue_exchanged_token(provider: IssuingProvider, client: Client, exchange: E
         "roles": [],
         "department": None,
         "acr": str(exchange.level),
-        "jti": f"{family_of(exchange.actor)}.{visit}{new_secret()}",
+        "jti": f"{find_family_id(exchange.actor)}.{visit}{new_secret()}",
     }
     if SILENT in exchange.actor.get("amr", ()):
         claims["amr"] = [SILENT]

@@ -9,7 +9,7 @@ from typing import Any
 
 from joserfc import jws
 
-from chassis.domain.access_keys import family_of
+from chassis.domain.access_keys import find_family_id
 from chassis.domain.working_days import age_on, day_of
 from onehall.contracts import id_numbers
 from onehall.contracts.errors import SessionEnded
@@ -41,7 +41,7 @@ def save_web_session(provider: Provider, client_id: str, tokens: dict[str, Any],
     """
     session, now = provider.session, provider.now
     claims = provider.issuer.read_access_token(str(tokens.get("access_token")), now)
-    family_id = family_of(claims) if claims else None
+    family_id = find_family_id(claims) if claims else None
     if claims is None or family_id is None or claims["client_id"] != client_id:
         raise SessionEnded
     family = oauth_store.get_family(session, family_id)

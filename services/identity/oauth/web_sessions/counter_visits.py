@@ -15,7 +15,7 @@ from authlib.oauth2 import OAuth2Error
 from sqlalchemy import delete, insert, select, update
 
 from chassis.db.database import Session
-from chassis.domain.access_keys import family_of
+from chassis.domain.access_keys import find_family_id
 from onehall.contracts import access
 from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded
 from services.identity.authentication.counter_presence.domain import (
@@ -67,7 +67,7 @@ def open_visit(provider: Provider, access_token: str, presence_token: str) -> st
         "secret_hash": hash_secret(secret),
         "subject": claims["sub"],
         "clerk": claims["act"]["sub"],
-        "family_id": family_of(claims),
+        "family_id": find_family_id(claims),
         "scope": token["scope"],
         "checks": claims.get("checks", []),
         "began_at": provider.now,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from sqlalchemy import insert
 
-from chassis.domain.access_keys import family_of
+from chassis.domain.access_keys import find_family_id
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import SessionEnded
 from services.identity.authentication.counter_presence.commands import make_proof
@@ -65,7 +65,7 @@ def test_a_visit_ends_by_itself(driver, visit, act):
 
 def test_a_visit_ends_with_the_clerks_session(driver, visit, act):
     with driver.database.transaction() as transaction:
-        oauth_store.revoke_family(transaction, family_of(claims_of(driver.token)), driver.now)
+        oauth_store.revoke_family(transaction, find_family_id(claims_of(driver.token)), driver.now)
     with pytest.raises(SessionEnded):
         act(counter_visits.get_visit, visit)
 

@@ -13,7 +13,7 @@ import pytest
 from joserfc.jwk import ECKey
 
 from chassis.db import access_notices
-from chassis.domain.access_keys import family_of
+from chassis.domain.access_keys import find_family_id
 from chassis.runtime.rpc_over_http import reply_to_caller
 from chassis.runtime.service import ANONYMOUS
 from gateway.rpc.broker import Broker
@@ -353,9 +353,9 @@ def test_a_transaction_that_commits_late_is_not_missed(driver, gateway):
     quick = Browser(driver).token
     assert gateway.accepts(slow)
     with driver.database.transaction() as open_for_long:
-        oauth_store.revoke_family(open_for_long, family_of(claims_of(slow)), driver.now)
+        oauth_store.revoke_family(open_for_long, find_family_id(claims_of(slow)), driver.now)
         with driver.database.transaction() as session:
-            oauth_store.revoke_family(session, family_of(claims_of(quick)), driver.now)
+            oauth_store.revoke_family(session, find_family_id(claims_of(quick)), driver.now)
         gateway.poll()
         assert (gateway.accepts(slow), gateway.accepts(quick)) == (True, False)
     gateway.poll()

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import select, text
 
-from chassis.domain.access_keys import family_of
+from chassis.domain.access_keys import find_family_id
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from onehall.contracts.id_numbers import with_check_digit
@@ -69,7 +69,7 @@ def test_introspection_shows_who_acts(driver, citizen, clerk, presence):
 def test_an_exchanged_token_ends_with_the_clerks_session(driver, presence):
     token = driver.exchange_token(driver.token, presence).json["access_token"]
     with driver.database.transaction() as transaction:
-        oauth_store.revoke_family(transaction, family_of(claims_of(driver.token)), driver.now)
+        oauth_store.revoke_family(transaction, find_family_id(claims_of(driver.token)), driver.now)
     assert introspected(driver, token) == {"active": False}
 
 
