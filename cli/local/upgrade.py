@@ -37,6 +37,7 @@ class LocalUpgrade:
     def __init__(self, platform: Platform) -> None:
         self._platform = platform
         self._state = platform.state
+        self._log = platform.state.log / "upgrade.log"
 
     def is_needed(self) -> bool:
         """Return False also if a database does not respond, which the start reports in its own way."""
@@ -47,7 +48,8 @@ class LocalUpgrade:
 
     def check(self) -> None:
         """Raise `Failure` if the upgrade would be refused. This changes nothing."""
-        self._run_command("--check")
+        if not self._run_command("--check"):
+            raise Failure("the upgrade is refused, and nothing has changed; read {log}", log=self._log)
 
     def run(self) -> None:
         """Only the platform's servers may be running. After a crash this continues, and makes no second copy."""
@@ -55,7 +57,8 @@ class LocalUpgrade:
             self.check()
             self._copy_databases()
         try:
-            self._run_command()
+            if not self._run_command():
+                raise Failure("the upgrade has stopped; read {log}, and start again to continue", log=self._log)
         finally:
             self._print_places()
 
@@ -95,9 +98,8 @@ class LocalUpgrade:
         keys = translate("The keys are in {file}. Keep a copy elsewhere: without them, nobody can read the data.")
         print_line(keys.format(file=self._state.secrets))
 
-    def _run_command(self, *options: str) -> None:
-        """Show the output of `onehall upgrade` as it comes, because a large platform takes minutes."""
-        log = self._state.log / "upgrade.log"
+    def _run_command(self, *options: str) -> bool:
+        """Return whether `onehall upgrade` has succeeded. Its output is shown as it comes, because it takes minutes."""
         process = subprocess.Popen(
             [sys.executable, "-m", "cli", "upgrade", *options],
             cwd=ROOT,
@@ -107,7 +109,7 @@ class LocalUpgrade:
             stderr=subprocess.STDOUT,
             text=True,
         )
-        with process, log.open("a") as output:
+        with process, self._log.open("a") as output:
             try:
                 for line in process.stdout or ():
                     print(line, end="", file=output, flush=True)
@@ -115,5 +117,4 @@ class LocalUpgrade:
             except BaseException:
                 process.kill()
                 raise
-        if process.returncode:
-            raise Failure("the upgrade has stopped; read {log}, and start again to continue", log=log)
+        return process.returncode == 0

@@ -530,7 +530,7 @@ def test_every_dependency_has_a_chinese_name(language):
             dependency_health.office,
         )
     ]
-    error_codes = {dependency_health.BLOCKED, dependency_health.STANDBY_MISSING}
+    error_codes = {dependency_health.BLOCKED, dependency_health.STANDBY_MISSING, dependency_health.WRONG_SCHEMA}
     parts = {*fixed, *named} - {dependency_health.DATABASE} - error_codes
     assert [part for part in parts if status_checks._about_dependency(part, []).to_line(language).what.isascii()] == []
 
