@@ -59,30 +59,17 @@ if docker compose exec -T gateway true </dev/null 2>/dev/null; then
 	# not `docker compose run`, whose output Docker also writes to a log
 	in_gateway() { docker compose exec -T gateway "$@"; }
 else
-	# an upgrade stops the gateway first
+	# an upgrade stops the platform first
 	in_gateway() { program=$1 && shift && docker compose run --rm --no-deps -T --entrypoint "$program" gateway "$@"; }
 fi
-# during an upgrade, this script is newer than the image
-if in_gateway python -c 'import cli.commands.backups.inventory' </dev/null 2>/dev/null; then
-	step() { in_gateway python -m cli.commands.backups /files "$@"; }
-	copy() {
-		offset=$(wc -c <"$folder/files.tar.gz")
-		step pack "$@" >>"$folder/files.tar.gz" </dev/null &&
-			tail -c +$((offset + 1)) "$folder/files.tar.gz" | step list >>"$folder/files.list"
-	}
-	list_copied() { cut -d '|' -f 1 "$folder/files.list"; }
-else
-	# releases up to 0.8 have no such steps, so the backup gets their format, without a list
-	copy() {
-		[ $# -gt 0 ] && set -- --ignore-failed-read "$@" || set -- .
-		# tar ends with 1 if people upload or delete meanwhile. Check it in the container, because docker has its own codes
-		in_gateway sh -c 'tar cz -C /files --exclude ./.restore "$@" || [ $? = 1 ]' sh "$@" >>"$folder/files.tar.gz" </dev/null &&
-			tar tzif "$folder/files.tar.gz" >"$folder/entries"
-	}
-	list_copied() { sed -n 's|^\./||; s|/[0-9]\{12\}-[0-9a-f.]*$||p' "$folder/entries"; }
-fi
+step() { in_gateway python -m cli.commands.backups /files "$@"; }
+copy() {
+	offset=$(wc -c <"$folder/files.tar.gz")
+	step pack "$@" >>"$folder/files.tar.gz" </dev/null &&
+		tail -c +$((offset + 1)) "$folder/files.tar.gz" | step list >>"$folder/files.list"
+}
 lacking() {
-	list_copied | sort -u >"$folder/copied"
+	cut -d '|' -f 1 "$folder/files.list" | sort -u >"$folder/copied"
 	whole >"$folder/now" && comm -12 "$folder/named" "$folder/now" >"$folder/needed" &&
 		comm -23 "$folder/needed" "$folder/copied" >"$folder/lacking"
 }
@@ -104,7 +91,7 @@ file:*)
 	missing=$(($(wc -l <"$folder/lacking")))
 	;;
 esac
-(cd "$folder" && rm -f named copied all now needed lacking entries)
+(cd "$folder" && rm -f named copied all now needed lacking)
 cp -Rp deploy/compose/own "$folder/own" ||
 	fail "deploy/compose/own was not copied. Run the backup as a user who can read all of it, such as root"
 
@@ -120,10 +107,7 @@ wait "$session" || fail "$interrupted"
 held=$(sh deploy/compose/key-ids.sh) || fail "the ids of the keys cannot be read"
 { echo "$used" && echo "$held" | sed '/^files/d; /^rating/d'; } | sed '/^$/d' | sort -u >"$folder/key-ids"
 if [ -e .env ]; then
-	# each version has a name of its own, so the folder keeps the retired keys
-	name=env-$(docker compose exec -T postgres sha256sum <.env | cut -c 1-12)
-	[ -e "$keys/$name" ] || (umask 077 && cat .env >"$keys/.$name" && mv "$keys/.$name" "$keys/$name") || true
-	cmp -s .env "$keys/$name" || fail "the keys were not copied to $keys/$name"
+	name=$(sh deploy/compose/copy-keys.sh "$keys") || fail "the keys were not copied to $keys"
 	echo "$name" >"$folder/key-file"
 fi
 echo "$moment" >"$folder/moment"
@@ -136,7 +120,7 @@ if [ $((missing * (missing > 10 ? 10 : 2))) -gt "$needed" ] && [ -z "$allows_mis
 		"make a new one. If the files are lost for good, add --allow-missing-files" >&2
 	exit 1
 fi
-docker compose run --rm --no-deps -T onehall report-backup --at "$moment" </dev/null >/dev/null ||
+docker compose run --rm --no-deps -T --entrypoint python onehall -m cli.commands.backups /files record "$moment" </dev/null ||
 	echo "warning: the backup is good, but the platform could not record it" >&2
 echo "$folder has all that was saved until $moment, and can be read back."
 [ -z "$lost" ] || echo "But these files were already missing here. Look for them in an older backup:" $lost

@@ -4,11 +4,10 @@
 set -eu
 cd "$(dirname "$0")/../.."
 docker compose run --rm --no-deps -T --entrypoint sh onehall -c '
-	[ -n "$ONEHALL_RATING_KEY" ] || export ONEHALL_RATING_KEY="$ONEHALL_CASES_KEY" \
-		ONEHALL_OTHER_RATING_KEY="${ONEHALL_OTHER_RATING_KEY:-$ONEHALL_OTHER_CASES_KEY}"
-	for name in COOKIE CASES WEBHOOK FILES RATING; do
-		for key in $(printenv "ONEHALL_${name}_KEY" "ONEHALL_OTHER_${name}_KEY" | tr -d = | tr /+ _-); do
-			echo "$name|$(printf onehall.key-id:%s "$key" | sha256sum | cut -c 1-12)" | tr A-Z a-z
+	# the ratings of an older backup may have the key of cases. The upgrade moves them to their own
+	for use in cookie:COOKIE cases:CASES webhook:WEBHOOK files:FILES rating:RATING rating:CASES; do
+		for key in $(printenv "ONEHALL_${use#*:}_KEY" "ONEHALL_OTHER_${use#*:}_KEY" | tr -d = | tr /+ _-); do
+			echo "${use%:*}|$(printf onehall.key-id:%s "$key" | sha256sum | cut -c 1-12)"
 		done
 	done
 ' </dev/null

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Starts RabbitMQ in its image, if its version can open the data, and with the memory limit of its container:
 #   rabbitmq.sh ENTRYPOINT rabbitmq-server
+#   rabbitmq.sh --check    only refuses what a start would refuse
 set -eu
 data=${RABBITMQ_DATA_DIR:-/var/lib/rabbitmq}
 series=$(echo "${RABBITMQ_VERSION:?is set by the official image of RabbitMQ}" | cut -d . -f 1,2)
@@ -64,6 +65,7 @@ if [ -e "$data/onehall-restore" ]; then
 	exit 1
 fi
 require_compatible_data
+[ "$1" != --check ] || exit 0
 [ "$(cat "$marker" 2>/dev/null || true)" = "$series" ] || mark_data
 if is_older "$series" 4.3; then
 	echo "warning: RabbitMQ $series gets no more patches. See docs/operate/install/upgrade.md#rabbitmq" >&2

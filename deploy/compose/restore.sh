@@ -6,9 +6,9 @@ set -eu
 export LC_ALL=C
 self="sh deploy/compose/restore.sh"
 usage="use one of:
-  $self FOLDER [--allow-damaged] [--skip-numbers COUNT]
+  $self FOLDER [--allow-damaged] [--skip-numbers COUNT] [--no-start]
   $self FOLDER --drill
-  $self --undo NAME
+  $self --undo NAME [--no-start]
   $self --delete-previous"
 
 fail() {
@@ -16,8 +16,6 @@ fail() {
 	exit 1
 }
 
-in_container() { docker compose run --rm --no-deps -T --entrypoint "$@"; }
-step() { in_container python onehall -m cli.commands.backups /files "$@"; }
 databases() { in_container sh postgres -c "$database_steps" sh "$@"; }
 read_part() { [ ! -e "$folder/$1" ] || cat "$folder/$1"; }
 
@@ -35,17 +33,6 @@ require_keys() {
 		echo "$held" | grep -qxF "$key" || missing="$missing $key"
 	done <"$scratch/key-ids"
 	[ -z "$missing" ] || fail ".env lacks keys that this backup needs:$missing. Nothing was changed. Take them from $copy"
-}
-
-# All checkouts on a machine share the volumes, so a practice run in a second one would replace the live data
-require_own_platform() {
-	for container in $(docker compose ps --all --quiet); do
-		started_in=$(docker inspect --format '{{index .Config.Labels "com.docker.compose.project.working_dir"}}' "$container") || continue
-		# a folder that is gone has been moved, perhaps to this place
-		if [ -d "$started_in" ] && [ "$(cd "$started_in" && pwd -P)" != "$(pwd -P)" ]; then
-			fail "this machine's platform was started in $started_in. Nothing was changed. Run the command there, or try the backup with --drill"
-		fi
-	done
 }
 
 check_small_files() {
@@ -143,11 +130,7 @@ delete_previous() {
 }
 
 stop_platform() {
-	# Docker can miscount a network's containers, and then refuses to remove it until its own restart. Only containers matter here
-	if ! docker compose down; then
-		left=$(docker compose ps --all --quiet)
-		[ -z "$left" ] || fail "the platform could not be stopped"
-	fi
+	remove_containers
 	# rabbitmq.sh refuses to start with this file, and every service waits for the broker
 	in_container sh rabbitmq -c 'echo "$1" >"$2" && sync "$2"' sh "$recovery" /var/lib/rabbitmq/onehall-restore
 }
@@ -200,7 +183,20 @@ start_platform() {
 		echo "The previous data is kept. To return to it: $self --undo $kept"
 		echo "When you no longer need it: $self --delete-previous"
 	fi >>"$scratch/report"
+	if [ -z "$starts" ]; then
+		remove_containers
+		echo "The data is as its own release has left it, and nothing is running. Start that release." >>"$scratch/report"
+		return
+	fi
+	upgrade_restored_data
 	docker compose up --wait
+}
+
+# The data may be of an older release. It needs no new backup, and the next backup copies the keys
+upgrade_restored_data() {
+	status=$(onehall upgrade --status)
+	[ "$status" = current ] || in_container sh onehall -c 'printenv | onehall upgrade --keys-copy -' ||
+		fail "the data is restored, but not upgraded. Fix the cause, and run: sh deploy/compose/upgrade.sh BACKUPS --keys KEYS"
 }
 
 clean_up() {
@@ -216,18 +212,16 @@ choose() {
 	action=$1
 }
 
-action=restore folder='' allow='' skip='' is_staged='' recovery=''
+action=restore starts=yes folder='' allow='' skip='' is_staged='' recovery=''
 while [ $# -gt 0 ]; do
 	case $1 in
 	--drill) choose drill ;;
 	--delete-previous) choose delete_previous ;;
 	--undo) choose undo && name=${2:?$usage} && shift ;;
+	--no-start) starts= ;;
 	--allow-damaged) allow=$1 ;;
 	--skip-numbers) skip=$1=${2:?$usage} && shift ;;
 	--skip-numbers=*) skip=$1 ;;
-	# the keys come from .env, but released versions have tolerated the option of backup.sh
-	--keys) : "${2:?$usage}" && shift ;;
-	--keys=*) ;;
 	-*) fail "$usage" ;;
 	*)
 		[ -z "$folder" ] || fail "$usage"
@@ -241,11 +235,11 @@ case $action:$folder in restore: | drill: | undo:?* | delete_previous:?*) fail "
 
 cd "$(dirname "$0")/../.."
 exec </dev/null
-if [ "$action" != drill ] && command -v flock >/dev/null; then
-	exec 9<deploy/compose/restore.sh
-	flock -n 9 || fail "another restore is running"
+. deploy/compose/platform.sh
+if [ "$action" != drill ]; then
+	lock_platform
+	require_own_platform
 fi
-[ "$action" = drill ] || require_own_platform
 database_steps=$(cat deploy/compose/restore-databases.sh)
 new_name=before-restore-$(date -u +%Y%m%dT%H%M%SZ)-$$
 scratch=$(mktemp -d)

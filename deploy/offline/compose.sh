@@ -19,9 +19,6 @@ docker info >/dev/null 2>&1 || fail "Docker does not run, or you may not use it:
 the volumes that this names: docker volume ls --filter label=com.docker.compose.project=onehall"
 whole compose/
 
-[ ! -e "$target/.env" ] || echo "You can roll back only to the previous release. From an older one, back up, and run \
-docker compose down before you start this one: docs/operate/install/upgrade.md#from-an-older-release"
-
 for image in compose/images/*.tar; do docker load --quiet --input "$image"; done
 mkdir -p "$target"
 # the containers read these files as other users, whatever rights this machine or a memory stick would give them
@@ -50,10 +47,14 @@ done
 files >"$target/.installed"
 source=$PWD
 cd "$target"
-[ -e .env ] || sh deploy/compose/settings.sh --write
+next="Upgrade the platform, unless only the signatures are new: cd \"$target\" && sh deploy/compose/upgrade.sh BACKUPS --keys KEYS"
+if [ ! -e .env ]; then
+	sh deploy/compose/settings.sh --write
+	next="Now start it: cd \"$target\" && docker compose up --wait --remove-orphans"
+fi
 if ls "$source"/compose/signatures/*.c?d >/dev/null 2>&1; then
 	echo "copying virus signatures"
 	docker compose run --rm --no-deps --volume "$source/compose/signatures:/new:ro" --entrypoint sh clamav \
-		-c 'cp /new/*.c?d /var/lib/clamav/'
+		-c 'cp /new/*.c?d /var/lib/clamav/' || fail "the virus signatures were not copied. Fix the cause, and run this again"
 fi
-echo "installed. Now start it: cd \"$target\" && docker compose up --wait --remove-orphans"
+echo "installed. $next"

@@ -1,4 +1,4 @@
-"""The steps that the scripts in `deploy/compose` run in containers. They are not a public interface.
+"""The steps that the scripts in `deploy` run in containers. They are not a public interface.
 
 A container cannot read the backup's folder, so data comes by standard input. Messages go to standard error where
 standard output carries data. Each step is a process, so it imports slow modules only if it needs them.
@@ -10,7 +10,8 @@ import os
 import shutil
 import sys
 from collections.abc import Iterator
-from datetime import datetime
+from contextlib import closing
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
@@ -22,6 +23,7 @@ from cli.commands.backups.verification import Verification
 
 _ALLOW_DAMAGED = click.option("--allow-damaged", is_flag=True)
 _SKIP = click.option("--skip-numbers", "skip")
+_TIME = click.DateTime(["%Y-%m-%dT%H:%M:%S%z"])
 _HAS_LIST = click.option("--has-list", is_flag=True)
 _IS_DAMAGED = click.option("--is-damaged", is_flag=True, help="The script has found damage outside the archives.")
 
@@ -135,6 +137,29 @@ def finish(volume: Volume, aside: str, moment: str, allow_damaged: bool, skip: s
 def delete_previous(volume: Volume) -> None:
     for folder in volume.work.glob(f"{ASIDE_PREFIX}*"):
         shutil.rmtree(folder)
+
+
+@steps.command()
+@click.argument("moment", type=_TIME)
+def record(moment: datetime) -> None:
+    """Unlike `onehall report-backup`, this also works before an upgrade, on an older schema."""
+    from cli.commands.backups import after_restore
+    from cli.common.backup_report import record_backup
+
+    with closing(after_restore.connect_by_settings("cases")) as connection:
+        if not record_backup(connection, moment):
+            sys.exit(1)
+
+
+@steps.command()
+@click.option("--backup-at", "stated", type=_TIME)
+def require_recent(stated: datetime | None) -> None:
+    """Refuse an upgrade without a backup of the last day. Print the time to recover to."""
+    from cli.commands.backups import after_restore, reported_backup
+
+    with closing(after_restore.connect_by_settings("cases")) as connection, connection.cursor() as cursor:
+        now = reported_backup.require_recent(cursor, stated)
+    click.echo(now.astimezone(UTC).isoformat())
 
 
 @steps.command()

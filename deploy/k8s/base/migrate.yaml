@@ -1,6 +1,5 @@
-# Brings every database to the newest schema, one at a time under an advisory lock. Done before the processes
-# roll; a Job cannot be changed, so an upgrade deletes it first (docs/operate/install/upgrade.md). It has no deadline: an index of a
-# large table takes hours, and one that is half built begins again.
+# Creates the tables of new databases. It has no keys, so it refuses those of an older release, which
+# deploy/k8s/upgrade.sh converts (docs/operate/install/upgrade.md).
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,5 +1,5 @@
 # The operators' command line, with all that it reads. It never runs by itself: an operator makes a Job of it, which ends
-# after an hour, and calls `onehall` in there (docs/operate/README.md, "Run onehall").
+# after an hour, and calls `onehall` in there (docs/operate/README.md, "Run onehall"). upgrade.sh makes its Jobs of it, too.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

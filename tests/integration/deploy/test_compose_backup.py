@@ -134,7 +134,7 @@ def test_a_backup_is_restored_and_no_case_number_is_reused(servers, composed, pa
         login = {"dbname": service, "user": service, "password": f"{service}'s new one"}
         psycopg2.connect(host="127.0.0.1", port=composed["PORT_AFTERWARDS"], **login).close()
     docker_calls = (tmp_path / "asked").read_text().splitlines()
-    assert docker_calls == ["compose down", "compose up --wait"]
+    assert docker_calls == ["compose down --remove-orphans", "compose up --wait"]
     assert not list((tmp_path / "broker").iterdir())
 
 
@@ -247,10 +247,11 @@ def test_a_backup_names_its_keys_and_a_restore_checks_them_first(servers, compos
         f"files|{key_id(of_files)}",
         f"rating|{key_id(of_forms)}",
     ]
-    refused = script("restore.sh", folder, given | {"ONEHALL_RATING_KEY": "I" * 43})
-    assert f"needs: rating|{key_id(of_forms)}." in refused.stderr
+    refused = script("restore.sh", folder, given | {"ONEHALL_CASES_KEY": "I" * 43})
+    assert f"needs: cases|{key_id(of_forms)} rating|{key_id(of_forms)}." in refused.stderr
 
-    refused = script("restore.sh", folder, given | {"ONEHALL_FILES_KEY": "I" * 43})
+    # the ratings of an older backup need no key of their own
+    refused = script("restore.sh", folder, given | {"ONEHALL_FILES_KEY": "I" * 43, "ONEHALL_RATING_KEY": "M" * 43})
     assert f"needs: files|{key_id(of_files)}. Nothing was changed. Take them from {saved.name}" in refused.stderr
     assert not (tmp_path / "asked").exists(), "nothing was stopped"
 

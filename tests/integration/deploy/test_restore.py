@@ -17,7 +17,8 @@ from pathlib import Path
 import pytest
 
 from cli.local.backup import back_up
-from tests.support.servers.restorable import Completed, Compose, Local, Restorable, write_program
+from onehall.contracts.release import VERSION
+from tests.support.servers.restorable import Completed, Compose, Local, Restorable
 
 pytestmark = pytest.mark.slow
 
@@ -165,21 +166,25 @@ def test_a_platform_that_has_lost_its_files_for_good_can_be_backed_up(site: Rest
     assert site.query("SELECT taken_at FROM last_backup")
 
 
-@pytest.mark.parametrize("gateway", ["of release 0.8", "stopped"])
-def test_compose_is_backed_up_in_the_middle_of_an_upgrade(tmp_path: Path, gateway: str) -> None:
-    old_python = tmp_path / "state/bin/python"
+def test_compose_is_upgraded_and_its_backup_is_restored_for_either_release(tmp_path: Path) -> None:
     with closing(Compose(tmp_path)) as site:
         uploaded = site.upload()
         saved = site.read_data()
-        if gateway == "stopped":
-            site.environment["STOPPED_SERVICE"] = "gateway"
-        else:
-            write_program(old_python, "echo 'No module named cli.commands.backups' >&2; exit 1")
-        site.back_up()
-        old_python.unlink(missing_ok=True)
-        uploaded.unlink()
-        succeed(site.restore(site.backup))
-        assert site.read_data() == saved
+        site.query("DELETE FROM finished_releases RETURNING version")
+        site.environment["STOPPED_SERVICE"] = "gateway"
+        assert "no backup of the last 24 hours" in fail(site.upgrade("--reported-backup"))
+        assert not (site.state.folder / "asked").exists(), "nothing was stopped"
+
+        succeed(site.upgrade(tmp_path / "backups"))
+        assert site.query("SELECT version FROM finished_releases") == [VERSION]
+        assert site.query("SELECT taken_at FROM last_backup")
+        (backup,) = (tmp_path / "backups").iterdir()
+
+        for options, releases in ((["--no-start"], []), ([], [VERSION])):
+            uploaded.unlink()
+            succeed(site.restore(backup, *options))
+            assert site.query("SELECT version FROM finished_releases") == releases
+            assert site.read_data() == saved
 
 
 @pytest.mark.long

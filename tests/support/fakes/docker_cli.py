@@ -17,6 +17,7 @@ path_map = {
     "/files": str(folder / "files"),
     "/tmp/copy": str(folder / "copy"),  # noqa: S108 - in a container
     "/var/lib/rabbitmq": str(folder / "broker"),
+    "/onehall/rabbitmq.sh": str(Path.cwd() / "deploy/compose/rabbitmq.sh"),
 }
 
 
@@ -61,17 +62,19 @@ match sys.argv[1:]:
         sys.exit(run([program, *arguments]))
     case ["compose", "run", "--rm", "--no-deps", "-T", "onehall", *arguments]:
         sys.exit(run(["onehall", *arguments]))
-    case ["compose", "up", "--wait", "postgres"]:
+    case ["compose", "up", "--wait", "postgres"] | ["compose", "up", "--wait", "--no-recreate", "postgres"]:
         (folder / "is-restored").touch()
         sys.exit(start_server())
     case ["compose", "ps", "--all", "--quiet"]:
         print(os.environ.get("CONTAINERS_LEFT", ""))
+    case ["compose", "ps", "--quiet"] | ["compose", "config", "--quiet"]:
+        pass
     case ["inspect", "--format", _, _]:
         print(os.environ.get("STARTED_IN", Path.cwd()))
     case docker_arguments:
         with (folder / "asked").open("a") as note:
             note.write(f"{shlex.join(docker_arguments)}\n")
-        if docker_arguments == ["compose", "down"] and is_server_running():
+        if docker_arguments[:2] == ["compose", "down"] and is_server_running():
             sys.exit(control_server("-m", "fast", "stop"))
-        if docker_arguments == ["compose", "down"] and "CONTAINERS_LEFT" in os.environ:
+        if docker_arguments[:2] == ["compose", "down"] and "CONTAINERS_LEFT" in os.environ:
             sys.exit("error while removing network: it has active endpoints")

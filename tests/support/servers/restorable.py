@@ -210,6 +210,9 @@ class Compose(Restorable):
         (self.scripts / "own/places.yaml").write_text("regions: []")
         self.environment = fake_docker(self.state.folder, self.state.database / "data", self.password)
         self.environment |= key_variables(self.platform.secret)
+        self.environment |= dict.fromkeys(("RABBITMQ_DATA_DIR", "RABBITMQ_CONFIG_FILES"), str(self.state.broker))
+        self.environment["RABBITMQ_VERSION"] = "4.3.0"
+        self.environment["ONEHALL_BASE_URL"] = "https://hall.example"
         self.environment["PORT_AFTERWARDS"] = str(self.port)
         for service, password in self.roles.items():
             self.environment[f"ONEHALL_{service.upper()}_DATABASE_PASSWORD"] = password
@@ -237,10 +240,13 @@ class Compose(Restorable):
         command = ["sh", "-c", 'RESTORE_GROUP=$$ exec sh "$@"', "sh", self.scripts / "restore.sh", *arguments]
         return _run(command, self.environment | {"KILL_AT": str(kill_at)})
 
+    def upgrade(self, *arguments: str | Path) -> Completed:
+        keys = key_variables(self.platform.secret)
+        (self.scripts.parents[1] / ".env").write_text("".join(f"{name}={key}\n" for name, key in keys.items()))
+        return _run(["sh", self.scripts / "upgrade.sh", *arguments, "--keys", self.keys], self.environment)
+
     def refuses_to_start(self) -> bool:
-        folders = dict.fromkeys(("RABBITMQ_DATA_DIR", "RABBITMQ_CONFIG_FILES"), str(self.state.broker))
-        environment = self.environment | folders | {"RABBITMQ_VERSION": "4.3.0"}
-        return _run(["sh", self.scripts / "rabbitmq.sh", "true"], environment).returncode != 0
+        return _run(["sh", self.scripts / "rabbitmq.sh", "true"], self.environment).returncode != 0
 
     def close(self) -> None:
         subprocess.run(["docker", "compose", "down"], env=self.environment, check=True)

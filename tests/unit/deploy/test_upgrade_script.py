@@ -1,9 +1,9 @@
-"""The script that upgrades a platform on Kubernetes, with a fake `kubectl` that records its calls."""
+"""The order of the script that upgrades a platform on Kubernetes, with a fake `kubectl` that records its calls."""
 
 from __future__ import annotations
 
 import os
-import re
+import signal
 import subprocess
 from pathlib import Path
 
@@ -11,100 +11,117 @@ import pytest
 
 from tests.support.repository import ROOT
 
-SCRIPT = ROOT / "deploy" / "k8s" / "upgrade.sh"
+# The file `running` has a line for each time that the log of the Job `upgrade` can still be followed
+KUBECTL = """
+echo "$*" | tr -d '\\n' >>calls && echo >>calls
+case "$*" in *create*) ! grep -q printenv job || { echo begun >status; printf '\\n\\n' >running; } ;; esac
+case "$*" in
+*"$FAILS_AT"*) exit 1 ;;
+*"$KILLED_AT"*) kill -KILL 0 ;;
+patch*) echo "$*" >job ;;
+*"upgrade --check"*) cat >checked-keys ;;
+*"upgrade --status") cat status ;;
+*require-recent*) echo "time-$$" ;;
+*annotate*) echo "$*" | cut -d = -f 2 >recover-to ;;
+*annotations*) cat recover-to ;;
+*"get job upgrade"*.ready*) [ ! -s running ] || echo 1 ;;
+*"logs --follow"*) sed -i 1d running; [ -s running ] || [ "$JOB_ENDS" != Complete ] || echo current >status ;;
+*conditions*) echo "$JOB_ENDS" ;;
+*"get pods"*) [ "$(grep -c "get pods" calls)" -gt 2 ] || echo pod/cases ;;
+esac
+"""
+CHECK, STOP, NOTE_TIME = "upgrade --check", "--replicas=0", "annotate"
+CONVERT, FOLLOW, START = "printenv | onehall upgrade", "logs --follow", "apply -k overlay"
+STEPS = [CHECK, STOP, NOTE_TIME, CONVERT, START]
+
+
+class Cluster:
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        for name, script in {"kubectl": KUBECTL, "sleep": ""}.items():
+            (folder / name).write_text(f"#!/bin/sh\n{script}")
+            (folder / name).chmod(0o755)
+        (folder / "status").write_text("due\n")
+
+    def upgrade(self, *options: str, **variables: str) -> subprocess.CompletedProcess[str]:
+        (self.folder / "calls").write_text("")
+        environment = {
+            "PATH": f"{self.folder}:{os.environ['PATH']}",
+            "TMPDIR": str(self.folder),
+            "FAILS_AT": "no call",
+            "KILLED_AT": "no call",
+            "JOB_ENDS": "Complete",
+        }
+        return subprocess.run(
+            ["sh", ROOT / "deploy/k8s/upgrade.sh", "overlay", *options],
+            cwd=self.folder,
+            env=environment | variables,
+            capture_output=True,
+            text=True,
+            start_new_session=True,
+            timeout=60,
+            check=False,
+        )
+
+    def list_calls(self, *wanted: str) -> list[str]:
+        calls = (self.folder / "calls").read_text().splitlines()
+        return [part for call in calls for part in wanted if part in call]
+
+    def read_recovery_time(self) -> str:
+        return (self.folder / "recover-to").read_text().strip()
 
 
 @pytest.fixture
-def asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    programs = {
-        "kubectl": f"""
-            echo "$*" >>{tmp_path}/asked
-            case "$*" in *"$FAILS_AT"*) exit 1 ;; esac
-            case "$*" in
-            # the pod of the job runs for the first three looks
-            *.ready*) [ "$(grep -c ready {tmp_path}/asked)" -gt 3 ] || echo 1 ;;
-            *"get pods"*) [ "$(grep -c "get pods" {tmp_path}/asked)" -gt 2 ] || echo pod/cases ;;
-            *conditions*) [ "$(grep -c conditions {tmp_path}/asked)" -le "$LOOKS" ] || echo "$STATE" ;;
-            esac
-            """,
-        "sleep": f"echo sleep >>{tmp_path}/asked",
-    }
-    for name, script in programs.items():
-        (tmp_path / name).write_text(f"#!/bin/sh\n{script}")
-        (tmp_path / name).chmod(0o755)
-    monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
-    for name, value in {"FAILS_AT": "nothing of it", "LOOKS": "1", "STATE": "Complete"}.items():
-        monkeypatch.setenv(name, value)
-    return tmp_path / "asked"
+def cluster(tmp_path: Path) -> Cluster:
+    return Cluster(tmp_path)
 
 
-def upgrade(*arguments: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(
-        ["sh", SCRIPT, "overlay", *arguments], capture_output=True, text=True, timeout=30, check=False
-    )
+@pytest.mark.parametrize("options", [[], ["--stop"]])
+def test_no_process_runs_while_the_data_is_converted(cluster: Cluster, options: list[str]) -> None:
+    done = cluster.upgrade(*options)
+    assert done.returncode == 0, done.stderr
+    assert cluster.list_calls(*STEPS, "get pods") == [CHECK, STOP, *["get pods"] * 3, NOTE_TIME, CONVERT, START]
+    assert f"recover the databases to {cluster.read_recovery_time()}." in done.stdout
 
 
-def test_migration_runs_first_and_consumers_are_upgraded_before_relays(asked: Path) -> None:
-    assert upgrade().returncode == 0
-    steps = "\n".join(asked.read_text().splitlines())
-    order = [
-        "delete job migrate",
-        "job migrate .*conditions",
-        "name=webhooks-cases",
-        "component=service",
-        "component=relay",
-        r"apply -k overlay$",
-    ]
-    offsets = [re.search(step, steps, re.MULTILINE).start() for step in order]
-    assert offsets == sorted(offsets)
+def test_the_operators_copy_of_the_keys_is_checked(cluster: Cluster) -> None:
+    (cluster.folder / "copy").write_text("the keys")
+    assert cluster.upgrade("--keys", "copy").returncode == 0
+    assert (cluster.folder / "checked-keys").read_text() == "the keys"
 
 
-def test_it_stops_where_something_does_not_roll_out(asked: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("FAILS_AT", "rollout status")
-    assert upgrade().returncode == 1
-    assert "component=service\n" not in asked.read_text()
+@pytest.mark.parametrize("call", ["kustomize", "wait --for", CHECK, "--status", "require-recent"])
+def test_a_refusal_stops_nothing(cluster: Cluster, call: str) -> None:
+    refused = cluster.upgrade(FAILS_AT=call)
+    assert (refused.returncode, "Nothing was stopped" in refused.stderr) == (1, True)
+    assert set(cluster.list_calls(*STEPS)) <= {CHECK}
 
 
-def test_running_migration_is_not_interrupted(asked: Path) -> None:
-    """Somebody has ended the script while an index was built, and calls it again."""
-    assert upgrade().returncode == 0
-    lines = asked.read_text().splitlines()
-    deleted = next(index for index, line in enumerate(lines) if "delete job" in line)
-    assert lines[:deleted].count("sleep") == 3
+@pytest.mark.parametrize("step", STEPS)
+def test_after_a_kill_the_same_command_continues(cluster: Cluster, step: str) -> None:
+    assert cluster.upgrade(KILLED_AT=step).returncode == -signal.SIGKILL
+    assert cluster.upgrade().returncode == 0
+    assert cluster.list_calls(*STEPS) == ([CHECK, START] if step == START else STEPS)
 
 
-@pytest.mark.parametrize(
-    ("state", "polls", "attempts"), [("Failed", 2, 3), pytest.param("", 0, 180, marks=pytest.mark.slow)]
-)
-def test_it_stops_if_the_databases_cannot_be_migrated(
-    asked: Path, monkeypatch: pytest.MonkeyPatch, state: str, polls: int, attempts: int
-) -> None:
-    monkeypatch.setenv("STATE", state)
-    monkeypatch.setenv("LOOKS", str(polls))
-    done = upgrade()
-    assert done.returncode == 1
-    assert "logs job/migrate" in done.stderr
-    assert asked.read_text().count("conditions") == attempts
-    assert "component=service\n" not in asked.read_text()
+def test_a_job_that_has_outlived_the_script_is_not_interrupted(cluster: Cluster) -> None:
+    assert cluster.upgrade(KILLED_AT=FOLLOW).returncode == -signal.SIGKILL
+    assert cluster.upgrade().returncode == 0
+    assert cluster.list_calls(*STEPS, FOLLOW) == [FOLLOW, FOLLOW, CHECK, START]
 
 
-def test_it_names_the_ways_from_older_releases_before_its_first_step(asked: Path) -> None:
-    introduction = upgrade().stdout.partition("\n- ")[0]
-    assert "release by release, or add --stop" in introduction
-    assert "scale" not in asked.read_text()
+def test_after_a_failed_job_the_first_backup_and_its_time_still_count(cluster: Cluster) -> None:
+    failed = cluster.upgrade(JOB_ENDS="Failed")
+    assert (failed.returncode, "logs job/upgrade" in failed.stderr) == (1, True)
+    assert not cluster.list_calls(START)
+    first = cluster.read_recovery_time()
+
+    done = cluster.upgrade(FAILS_AT="require-recent")
+    assert cluster.list_calls(*STEPS) == [CHECK, STOP, CONVERT, START]
+    assert f"recover the databases to {first}." in done.stdout
 
 
-def test_with_stop_no_process_runs_during_the_migration(asked: Path) -> None:
-    assert upgrade("--stop").returncode == 0
-    steps = re.findall(r"--replicas=0|get pods|apply|conditions|rollout", asked.read_text())
-    assert steps == ["--replicas=0", *["get pods"] * 3, "apply", "conditions", "conditions", "apply", "rollout"]
-
-
-def test_a_misspelt_option_changes_nothing(asked: Path) -> None:
-    assert upgrade("--dry-run").returncode == 2
-    assert not asked.exists()
-
-
-def test_dry_run_only_prints_the_commands(asked: Path) -> None:
-    assert "kubectl apply -k overlay" in upgrade("--say").stdout
-    assert not asked.exists()
+@pytest.mark.parametrize(("option", "code"), [("--say", 0), ("--dry-run", 2)])
+def test_a_dry_run_and_a_misspelt_option_change_nothing(cluster: Cluster, option: str, code: int) -> None:
+    assert cluster.upgrade(option).returncode == code
+    assert (cluster.folder / "calls").read_text() == ""
