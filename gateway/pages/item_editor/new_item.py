@@ -25,12 +25,10 @@ async def show_new_item(page: ThisPage, copy: SearchText = "", template: SearchT
 @router.post("")
 async def begin_item(page: ThisPage, copy: SearchText = "") -> Response:
     posted = await page.form()
-    typed = {name: text_in(posted, name) for name in ("name", "region", "template")}
-    if "audience" in posted:
-        typed["audience"] = text_in(posted, "audience")
+    typed = {name: text_in(posted, name) for name in ("name", "region", "template", "audience")}
     try:
         code = await page.call(
-            cases.begin_item_draft, typed["name"], typed["region"], typed["template"], copy, typed.get("audience")
+            cases.begin_item_draft, typed["name"], typed["region"], typed["template"], copy, typed["audience"]
         )
     except InvalidInput as invalid:
         error = invalid.faults[0]

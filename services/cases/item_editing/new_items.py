@@ -40,17 +40,17 @@ def get_choices(tx: Transaction, copy_of: str = "") -> NewItemChoices:
 
 
 def begin_draft(
-    tx: Transaction, name: str, region: str, template: str = "", copy_of: str = "", audience: str | None = None
+    tx: Transaction, name: str, region: str, template: str = "", copy_of: str = "", audience: str = ""
 ) -> str:
     """Return the new item's code. Without a `name` or an `audience`, a template keeps its own. An item that begins
-    from nothing needs both, unless the caller has not asked for the audience (None)."""
+    from nothing needs both."""
     access.require_editor(tx.actor)
     title = require_text(name, "/name", _MAX_NAME)
     if not title and template in ("", BUNDLE):
         raise InvalidInput([field_error("/name", "required", True)])
     if region not in (regions := _regions(tx)):
         raise InvalidInput([field_error("/region", "enum", regions)])
-    if audience == "" and not (template or copy_of):
+    if not (audience or template or copy_of):
         raise InvalidInput([field_error("/audience", "required", True)])
     if audience and audience not in _AUDIENCES:
         raise InvalidInput([field_error("/audience", "enum", list(_AUDIENCES))])

@@ -50,9 +50,7 @@ class ClientEntrypoints(IdentityBase):
             commands.change_client(tx, client_id, details)
 
     @rpc
-    def rotate_client_secret(
-        self, session: str, client_id: str, immediately: bool = False, form_key: str | None = None
-    ) -> ClientWithSecret:
+    def rotate_client_secret(self, session: str, client_id: str, immediately: bool, form_key: str) -> ClientWithSecret:
         with self._change_as_operator(session) as tx:
             require_first_use(tx, form_key, client_id)
             return commands.rotate_secret(tx, client_id, immediately=immediately)
@@ -85,7 +83,7 @@ class ClientEntrypoints(IdentityBase):
 
     @rpc
     def rotate_event_client_secret(
-        self, session: str, client_id: str, immediately: bool = False, form_key: str | None = None
+        self, session: str, client_id: str, immediately: bool, form_key: str
     ) -> ClientWithSecret:
         """The old secret works for another day. With `immediately` it stops now, for a secret that has leaked."""
         with self._change_event_client(session, client_id) as tx:

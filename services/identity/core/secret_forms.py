@@ -12,8 +12,8 @@ from services.identity.core.transaction import Transaction
 _ONCE = rate_limits.Rule("secret-form", 1, timedelta(days=30))
 
 
-def require_first_use(tx: Transaction, form_key: str | None, owner: str) -> None:
+def require_first_use(tx: Transaction, form_key: str, owner: str) -> None:
     """Raise `IdempotencyKeyReused` if this form has already made a secret for `owner`, an account or a client. The use
     counts only if the transaction commits."""
-    if form_key and rate_limits.take(tx.session, [tx.keys.limits.bucket(_ONCE, form_key, owner)], tx.now):
+    if rate_limits.take(tx.session, [tx.keys.limits.bucket(_ONCE, form_key, owner)], tx.now):
         raise IdempotencyKeyReused(form_key)

@@ -103,7 +103,7 @@ def save_text(
     channel: str,
     texts: object,
     approved: object,
-    revision: int | None = None,
+    revision: int,
 ) -> dict[str, Any]:
     """Save a new version of a text. People get it only after it was published.
 
@@ -116,8 +116,8 @@ def save_text(
     validation.require_readable(event, cleaned)
     written = Text(event, channel, 0, cleaned, _approved(approved))
     store.lock_event(session, event)
-    newest = store.find_newest(session, event, channel) if revision is not None else None
-    if (newest.version if newest else SHIPPED) != (revision or SHIPPED):
+    newest = store.find_newest(session, event, channel)
+    if (newest.version if newest else SHIPPED) != revision:
         if newest and (newest.texts, newest.approved) == (written.texts, written.approved):
             return {"version": newest.version}
         raise TextChanged("text", event, newest.version if newest else SHIPPED)
@@ -125,7 +125,7 @@ def save_text(
 
 
 def publish_text(
-    session: Session, actor: Actor, event: str, channel: str, version: int | None, instead_of: int | None = None
+    session: Session, actor: Actor, event: str, channel: str, version: int | None, instead_of: int
 ) -> None:
     """Use this version of a text from now on. If `version` is None, use the text that came with the release again.
 
@@ -134,8 +134,8 @@ def publish_text(
     """
     _require_editable(actor, event, channel)
     store.lock_event(session, event)
-    in_use = _version(store.list_published(session).get((event, channel))) if instead_of is not None else None
-    if (in_use or SHIPPED) not in (instead_of or SHIPPED, version or SHIPPED):
+    in_use = _version(store.list_published(session).get((event, channel)))
+    if (in_use or SHIPPED) not in (instead_of, version or SHIPPED):
         raise TextChanged("text", event, in_use or SHIPPED)
     if version is None:
         store.withdraw(session, event, channel)

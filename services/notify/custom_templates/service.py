@@ -79,13 +79,13 @@ class TextEntrypoints(Service):
 
     @rpc
     def save_text(
-        self, event: str, channel: str, texts: dict[str, Any], approved: dict[str, Any], revision: int | None = None
+        self, event: str, channel: str, texts: dict[str, Any], approved: dict[str, Any], revision: int
     ) -> dict[str, Any]:
         with self.database.transaction() as session:
             return commands.save_text(session, self.actor, event, channel, texts, approved, revision)
 
     @rpc
-    def publish_text(self, event: str, channel: str, version: int | None = None, instead_of: int | None = None) -> None:
+    def publish_text(self, event: str, channel: str, version: int | None, instead_of: int) -> None:
         with self.database.transaction() as session:
             commands.publish_text(session, self.actor, event, channel, version, instead_of)
 

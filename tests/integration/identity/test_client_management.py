@@ -46,6 +46,12 @@ class Pages(ClientEntrypoints):
     def __call__(self, method, *arguments):
         return getattr(self, method)(self.secret, *arguments)
 
+    def rotate_client_secret(self, session, client_id, immediately=False, form_key=None):
+        return super().rotate_client_secret(session, client_id, immediately, form_key or secrets.token_hex())
+
+    def rotate_event_client_secret(self, session, client_id, immediately=False, form_key=None):
+        return super().rotate_event_client_secret(session, client_id, immediately, form_key or secrets.token_hex())
+
 
 @pytest.fixture
 def operator(driver):

@@ -20,6 +20,7 @@ from services.notify.rendering import LOCALES, shipped
 from services.notify.sender.content_lookup import Notifications, TemplateTests
 from tests.support.checks.sql_counter import counting
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
+from tests.support.notify import custom_texts
 
 OLGA = Actor("olga", "web", roles=("operator",))
 EVENT = "case.accepted"
@@ -49,7 +50,7 @@ class Desk:
             return command(session, actor, *arguments)
 
     def save(self, content=None, channel="", event=EVENT):
-        return self.do(commands.save_text, event, channel, content or texts(), {})["version"]
+        return self.do(custom_texts.save_text, event, channel, content or texts(), {})["version"]
 
     def subjects(self):
         """Send somebody the message whose text was changed. Return the subjects of all mails that have arrived since.
@@ -76,16 +77,16 @@ def desk(notify_database):
 def test_a_text_is_used_when_it_is_published_and_a_delivery_names_its_version(desk):
     first = desk.save()
     assert desk.subjects()[0].startswith("您的申請材料齊全，已開始辦理")
-    desk.do(commands.publish_text, EVENT, "", first)
+    desk.do(custom_texts.publish_text, EVENT, "", first)
     assert desk.subjects() == ["Hello N-1"]
     with desk.office.database.transaction() as session:
         versions = session.execute(text("SELECT text_version FROM deliveries ORDER BY created_at")).scalars().all()
     assert versions == [None, first]
     by_mail = desk.save(texts("By mail"), "mail")
-    desk.do(commands.publish_text, EVENT, "mail", by_mail)
+    desk.do(custom_texts.publish_text, EVENT, "mail", by_mail)
     assert desk.subjects() == ["By mail"]
-    desk.do(commands.publish_text, EVENT, "mail", None)
-    desk.do(commands.publish_text, EVENT, "", None)
+    desk.do(custom_texts.publish_text, EVENT, "mail", None)
+    desk.do(custom_texts.publish_text, EVENT, "", None)
     assert desk.subjects()[0].startswith("您的申請材料齊全，已開始辦理")
 
 
@@ -145,7 +146,7 @@ def test_template_allows_only_known_fields_and_conditions(desk, body, rule):
 def test_escalation_template_is_customizable_only_for_the_inbox(desk):
     event = "case.escalated"
     assert desk.do(commands.get_text, event, "mail")["channels"] == ["inbox"]
-    desk.do(commands.publish_text, event, "", desk.save(event=event))
+    desk.do(custom_texts.publish_text, event, "", desk.save(event=event))
     assert desk.do(commands.get_text, event, "inbox")["channels"] == ["inbox", ""]
     with pytest.raises(InvalidInput):
         desk.save(channel="mail", event=event)
@@ -156,11 +157,11 @@ def test_escalation_template_is_customizable_only_for_the_inbox(desk):
 def test_only_operators_edit_templates_and_only_of_known_events(desk):
     officer = Actor("dan", "web", roles=("officer",))
     with pytest.raises(NotPermitted):
-        desk.do(commands.save_text, EVENT, "", texts(), {}, actor=officer)
+        desk.do(custom_texts.save_text, EVENT, "", texts(), {}, actor=officer)
     with pytest.raises(NotFound):
         desk.save(event="case.unheard-of")
     with pytest.raises(NotFound):
-        desk.do(commands.publish_text, EVENT, "", 7)
+        desk.do(custom_texts.publish_text, EVENT, "", 7)
     with pytest.raises(InvalidInput):
         desk.save(channel="pigeon")
 
@@ -214,9 +215,6 @@ def test_optimistic_locking_prevents_lost_template_edits(desk):
             desk.do(commands.publish_text, EVENT, "", version, commands.SHIPPED)
     desk.do(commands.publish_text, EVENT, "", second, commands.SHIPPED)
     desk.do(commands.publish_text, EVENT, "", None, second)
-    # a client that does not name the version that it has seen works as before
-    desk.do(commands.publish_text, EVENT, "", first)
-    assert desk.save() > second
 
 
 def test_only_one_of_concurrent_saves_wins(desk):

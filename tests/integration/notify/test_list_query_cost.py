@@ -20,6 +20,7 @@ from services.notify.rendering import LOCALES
 from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.transactions import opened
 from tests.support.checks.query_cost import require_same_cost
+from tests.support.notify import custom_texts
 from tests.support.notify.bulletins import Office
 
 OPERATOR = Actor("olga", "web", roles=("operator",))
@@ -75,8 +76,8 @@ def test_texts(notify_database):
     def add():
         event = next(events)
         with notify_database.transaction() as session:
-            version = texts.save_text(session, OPERATOR, event, "", content, {})["version"]
-            texts.publish_text(session, OPERATOR, event, "", version)
+            version = custom_texts.save_text(session, OPERATOR, event, "", content, {})["version"]
+            custom_texts.publish_text(session, OPERATOR, event, "", version)
 
     def read():
         with notify_database.transaction() as session:

@@ -16,11 +16,11 @@ from cli.local import database as local
 from cli.local.platform import Platform
 from onehall.contracts.actors import Actor
 from services.notify import queries, store, template_versions
-from services.notify.custom_templates import commands as texts
 from services.notify.domain import INBOX
 from services.notify.locales import LOCALES
 from tests.released.release_data import restore
 from tests.support.checks.sql_counter import counting
+from tests.support.notify import custom_texts
 from tests.support.repository import ROOT
 
 EVENT = "case.accepted"
@@ -58,8 +58,8 @@ def inbox(notify_database: Database) -> Iterator[Inbox]:
     inbox = Inbox(notify_database, f"wang-{uuid.uuid4()}")
     yield inbox
     with notify_database.transaction() as session:
-        texts.publish_text(session, OLGA, EVENT, "", None)
-        texts.publish_text(session, OLGA, EVENT, INBOX, None)
+        custom_texts.publish_text(session, OLGA, EVENT, "", None)
+        custom_texts.publish_text(session, OLGA, EVENT, INBOX, None)
 
 
 def release(monkeypatch: pytest.MonkeyPatch, database: Database, event: str, subject: str) -> None:
@@ -101,8 +101,8 @@ def test_template_edits_affect_only_new_messages(inbox: Inbox) -> None:
     def publish(subject: str, channel: str) -> None:
         content = {locale: {"subject": subject, "body": "{{ number }}"} for locale in LOCALES}
         with inbox.database.transaction() as session:
-            version = texts.save_text(session, OLGA, EVENT, channel, content, {})["version"]
-            texts.publish_text(session, OLGA, EVENT, channel, version)
+            version = custom_texts.save_text(session, OLGA, EVENT, channel, content, {})["version"]
+            custom_texts.publish_text(session, OLGA, EVENT, channel, version)
 
     inbox.notify()
     (shipped,) = inbox.subjects()
@@ -113,12 +113,12 @@ def test_template_edits_affect_only_new_messages(inbox: Inbox) -> None:
     # a text for mails does not appear in the inbox
     publish("For mails", "mail")
     with inbox.database.transaction() as session:
-        texts.publish_text(session, OLGA, EVENT, INBOX, None)
+        custom_texts.publish_text(session, OLGA, EVENT, INBOX, None)
     publish("For all, corrected", "")
     inbox.notify()
     with inbox.database.transaction() as session:
-        texts.publish_text(session, OLGA, EVENT, "", None)
-        texts.publish_text(session, OLGA, EVENT, "mail", None)
+        custom_texts.publish_text(session, OLGA, EVENT, "", None)
+        custom_texts.publish_text(session, OLGA, EVENT, "mail", None)
     inbox.notify()
     assert inbox.subjects() == [shipped, "For all", "For the inbox", "For all, corrected", shipped]
 

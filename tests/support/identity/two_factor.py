@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import uuid
+
 import pyotp
 from sqlalchemy import select
 
@@ -35,7 +37,7 @@ class Owner:
     def renew_recovery_codes(self):
         d = self.driver
         with d.database.transaction() as transaction:
-            return enrolment.renew_recovery_codes(d.tx(transaction), d.session)
+            return enrolment.renew_recovery_codes(d.tx(transaction), d.session, str(uuid.uuid4()))
 
     @property
     def code(self):

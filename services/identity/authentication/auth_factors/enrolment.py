@@ -145,7 +145,7 @@ def _remove(session: Session, subject: str, kind: str, which: str | None) -> boo
     return kind in (SMS_CODE, MAIL_CODE) and store.remove_code_factor(session, subject, kind)
 
 
-def renew_recovery_codes(tx: Transaction, secret: str, form_key: str | None = None) -> list[str]:
+def renew_recovery_codes(tx: Transaction, secret: str, form_key: str) -> list[str]:
     """Return ten new recovery codes for the account. The old ones stop working. Raise `NotFound` if the account has no
     second factor."""
     subject = lock_fresh_owner(tx, secret).account.subject

@@ -138,8 +138,8 @@ class UpstreamRequestHandler:
         the code is not used: it belongs to whoever was sent there. With `look`, an operator's test link, nobody is
         signed in, and `arrived` shows what the upstream has sent.
 
-        If staff come without a refresh token, `consent` has the URL (`address`) and the `state` of a second visit, at
-        which the upstream asks them for offline access. The browser should go there first. Citizens are never asked.
+        If staff come without a refresh token, return only `consent`: the URL (`address`) and the `state` of a second
+        visit, at which the upstream asks them for offline access. Citizens are never asked.
         """
         row, upstream = self._find(name, look)
         now = clock.now()
@@ -169,19 +169,20 @@ class UpstreamRequestHandler:
         metrics.upstream_sign_ins.labels(name, "answered").inc()
         begun_at = self._states.begun_at(name, state, now) if state else None
         is_unchecked = self._lacks_token(row, upstream, person, is_trial=look is not None)
-        consent = {}
         if is_unchecked and begun_at is not None and not self._states.is_for_consent(state):
             consent = self._ask_for_consent(row, upstream, begun_at, locale)
+            if consent:
+                return consent
         if look is not None:
             warnings = trial_sign_in.warnings(self._options(row), person, is_unchecked=is_unchecked)
-            return {"arrived": trial_sign_in.shown(person), "warnings": warnings} | consent
+            return {"arrived": trial_sign_in.shown(person), "warnings": warnings}
         response = UpstreamResponse(name, self._with_parents(row, upstream, person), clock.now(), begun_at)
         session = trial_sign_in.encrypt_session(call.keys, person.session) if isinstance(upstream, SignsOut) else None
         for_cookie = session if session is not None and len(session) <= MAX_SESSION_LENGTH else None
         return {
             "answer": encrypted_response.encrypt(call.keys.cipher(encrypted_response.PURPOSE), response),
             "session": for_cookie,
-        } | consent
+        }
 
     def sign_out(self, name: str, session: str | None, back: str) -> dict[str, Any]:
         """Return the URL (`address`) at the upstream that ends the person's session there, and then leads to `back`. If

@@ -32,7 +32,7 @@ from services.identity.people.account_recovery.domain import COUNTER, STAFF_LINK
 from services.identity.people.account_recovery.store import Recovery
 
 
-def begin_at_counter(call: Call, id_number: str, form_key: str | None = None) -> dict[str, str]:
+def begin_at_counter(call: Call, id_number: str, form_key: str) -> dict[str, str]:
     """Begin to recover the account of a person at the counter. Return the `code` with which they set a new password,
     and their masked `name`. The account's second factors will be removed.
 
@@ -65,7 +65,7 @@ def begin_at_counter(call: Call, id_number: str, form_key: str | None = None) ->
     return handed
 
 
-def _begin(tx: Transaction, document: tuple[str, str], form_key: str | None) -> dict[str, str] | None:
+def _begin(tx: Transaction, document: tuple[str, str], form_key: str) -> dict[str, str] | None:
     subject = persons.find(tx.session, tx.keys.vault, *document)
     account = identity_store.get_account(tx.session, subject or "")
     if account is None or account.roles or account.subject == tx.actor.subject or _is_ward(tx, account.subject):

@@ -118,7 +118,7 @@ class StaffEntrypoints(IdentityBase):
             return queries.count_invited(tx.session)
 
     @rpc
-    def invite_again(self, session: str, subject: str, form_key: str | None = None) -> str:
+    def invite_again(self, session: str, subject: str, form_key: str) -> str:
         with self._change(session, subject) as (tx, _):
             require_first_use(tx, form_key, subject)
             return invitations.invite_again(tx, subject)

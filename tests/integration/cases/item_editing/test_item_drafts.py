@@ -190,13 +190,13 @@ def test_a_source_beyond_the_limits_changes_nothing(parks):
 def test_a_new_item_has_its_own_code_and_is_gone_when_discarded(parks, monkeypatch):
     monkeypatch.setattr(new_items, "MAX_NEW_DRAFTS", 1)
     assert rule_of(parks.call, "begin_item_draft", " ", "511602") == "required"
-    code = parks.call("begin_item_draft", "养猫登记", "511602")
-    assert rule_of(parks.call, "begin_item_draft", "养鸟登记", "511602") == "maxDrafts"
+    code = parks.call("begin_item_draft", "养猫登记", "511602", "", "", "any")
+    assert rule_of(parks.call, "begin_item_draft", "养鸟登记", "511602", "", "", "any") == "maxDrafts"
     assert parks.call("get_item_draft", code)["is_new"]
     parks.call("discard_item_draft", code, 1)
     with pytest.raises(NotFound):
         parks.call("get_item_draft", code)
-    assert parks.call("begin_item_draft", "养猫登记", "511602") != code
+    assert parks.call("begin_item_draft", "养猫登记", "511602", "", "", "any") != code
 
 
 def test_every_template_begins_without_errors(parks):
@@ -236,7 +236,7 @@ def test_the_list_shows_drafts_first_and_to_other_officers_only_in_review(parks)
             (each["code"], each.get("draft")) for each in parks.call("list_department_items", *search, **who)["items"]
         ]
 
-    code, sibling = parks.call("begin_item_draft", "养猫登记", "511602"), f"{parks.code}-510104"
+    code, sibling = parks.call("begin_item_draft", "养猫登记", "511602", "", "", "any"), f"{parks.code}-510104"
     assert listed() == [(code, "draft"), (parks.code, None), (sibling, None)]
     assert listed("猫") == listed("", ["draft"]) == [(code, "draft")]
     assert listed(**CHENGDU) == [(sibling, None)]
@@ -293,5 +293,6 @@ def test_a_new_service_needs_an_audience_unless_its_template_has_one(parks):
         refused = begin(audience=wrong)
         assert refused.status_code == 422
         assert 'href="#audience"' in refused.text
+    assert begin().status_code == 422
     assert audience_after(audience="organisation") == "organisation"
     assert audience_after(audience="", template="road-occupation") == "any"

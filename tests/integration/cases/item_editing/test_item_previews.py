@@ -18,7 +18,8 @@ VIEWS = ("service", "form", "officer", "result")
 class Draft:
     def __init__(self, database, template="", name="", **changes):
         self.replica = Replica(database, base_url="http://localhost:8000")
-        self.code = self.replica.call("begin_item_draft", name, "511602", template, actor=EDITOR)
+        audience = "" if template else "individual"
+        self.code = self.replica.call("begin_item_draft", name, "511602", template, "", audience, actor=EDITOR)
         draft = self.replica.call("get_item_draft", self.code, actor=EDITOR)
         self.replica.call("save_item_draft", self.code, draft["source"] | changes, draft["revision"], actor=EDITOR)
         self.client, self.url = staff_client(self.replica, DEPARTMENT), f"/department/items/{self.code}/preview/"

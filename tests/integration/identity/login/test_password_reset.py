@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import secrets
+import uuid
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import timedelta
@@ -397,7 +398,7 @@ def test_staff_do_not_recover_by_themselves(owner):
 
 def at_counter(owner: Owner, number: str, actor: Actor | None = None) -> dict[str, str]:
     clerk = actor or replace(CLERK, subject=f"clerk-{secrets.token_hex(4)}")
-    return assisted.begin_at_counter(owner.driver.as_call(clerk), number)
+    return assisted.begin_at_counter(owner.driver.as_call(clerk), number, str(uuid.uuid4()))
 
 
 def test_recovery_at_the_counter_needs_no_wait(owner):

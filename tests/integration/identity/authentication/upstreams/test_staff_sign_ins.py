@@ -47,7 +47,7 @@ def test_only_staff_without_a_token_are_asked_for_consent_and_only_once(process,
     provider.claims["p"], provider.gives_refresh_tokens = {"groups": [group]}, has_token
     assert "prompt" not in query_of(process.ask("leave", provider.name, "en", False)["address"])
     first = visit(process, provider, "p")
-    assert ("consent" in first, "answer" in first) == (is_asked, True), "a gateway of 0.4 uses the answer"
+    assert ("consent" in first, "answer" in first) == (is_asked, not is_asked)
     if is_asked:
         assert query_of(first["consent"]["address"])["prompt"] == "consent"
         assert "consent" not in visit(process, provider, "p", first["consent"])

@@ -617,7 +617,7 @@ def test_the_counter_accepts_the_entered_number_or_a_phone_code_as_proof_of_owne
 def test_without_a_code_only_a_recovery_gives_the_third_level(driver):
     account, number = driver.register(), new_id_number()
     assert at_counter(driver, account, number)["level"] == 2
-    code = assisted.begin_at_counter(driver.as_call(CLERK), number)["code"]
+    code = assisted.begin_at_counter(driver.as_call(CLERK), number, str(uuid.uuid4()))["code"]
     assert level_of(driver, account)[0] == 2
     password_reset.finish_link(driver.as_call(), code, "seven geese cross the bridge", None)
     assert level_of(driver, account)[0] == 3

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+import uuid
 from dataclasses import replace
 from datetime import timedelta
 
@@ -246,7 +247,7 @@ def opened(driver, clerk):
 
 
 def test_with_the_card_the_person_gets_a_password_and_signs_in_by_the_number(driver, clerk, opened):
-    handed = assisted.begin_at_counter(driver.as_call(clerk), opened)
+    handed = assisted.begin_at_counter(driver.as_call(clerk), opened, str(uuid.uuid4()))
     password_reset.finish_link(driver.as_call(), handed["code"], NEW, None)
 
     def by_user_name(username):
@@ -262,10 +263,10 @@ def test_for_a_ward_the_guardian_signs_in(driver, clerk):
         store.save(session, driver.vault, guardian.subject, Particulars(id_number=its_number), driver.now)
     recorded = record_guardian(driver, clerk, its_number, ward, "陈小雨")
     with pytest.raises(NotFound):
-        assisted.begin_at_counter(driver.as_call(clerk), ward)
+        assisted.begin_at_counter(driver.as_call(clerk), ward, str(uuid.uuid4()))
     with driver.database.transaction() as session:
         mandate_store.end(session, recorded["id"], "agent", driver.now)
-    assert assisted.begin_at_counter(driver.as_call(clerk), ward)["code"], (
+    assert assisted.begin_at_counter(driver.as_call(clerk), ward, str(uuid.uuid4()))["code"], (
         "after the end of the guardianship, the person signs in alone"
     )
 
@@ -362,7 +363,7 @@ def test_name_and_number_alone_open_nothing(driver, opened):
 
 @pytest.mark.attack("a clerk gives somebody's cases to a stranger's account")
 def test_an_account_with_a_sign_in_of_its_own_is_joined_to_none(driver, clerk, opened):
-    handed = assisted.begin_at_counter(driver.as_call(clerk), opened)
+    handed = assisted.begin_at_counter(driver.as_call(clerk), opened, str(uuid.uuid4()))
     password_reset.finish_link(driver.as_call(), handed["code"], NEW, None)
     account = driver.register()
     save_unverified_id_number(driver, account, opened)

@@ -123,3 +123,12 @@ def test_a_reload_sends_the_same_key_and_a_new_page_another():
         assert "We show this only once" in gateway.post(url, data={"_opener": opener}, headers=PAGE).text
     pressed, reloaded, pressed_again = (call[-1]["form_key"] for call in rpc.of("identity.rotate_client_secret"))
     assert pressed == reloaded != pressed_again
+
+
+def test_a_form_without_its_hidden_field_also_works_only_once():
+    rpc, gateway = at("operator", get_client=CLIENT, rotate_client_secret=IdempotencyKeyReused("key"))
+    for _ in range(2):
+        gateway.post(f"{HERE}/replace", headers=PAGE)
+    pressed, reloaded = (call[-1]["form_key"] for call in rpc.of("identity.rotate_client_secret"))
+    assert pressed
+    assert pressed == reloaded

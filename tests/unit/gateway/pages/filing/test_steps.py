@@ -285,17 +285,6 @@ def test_whoever_comes_back_to_the_first_page_begins_another_draft() -> None:
     assert (first, second != KEY) == (KEY, True)
 
 
-def test_legacy_single_page_form_is_saved_whole() -> None:
-    """The old form posts to two URLs that have another meaning now."""
-    for path in ("/items/residence-permit/apply", TASKS):
-        draft = FakeDraft()
-        _, gateway = signed_in(draft.answers)
-        typed = {"acting": "", "item": "residence-permit", "idempotency_key": KEY, "base": "0", "full_name": "张三"}
-        sent = [(name, (None, value)) for name, value in typed.items()]
-        assert gateway.post(path, files=sent).headers["location"] == f"{TASKS}?saved=1"
-        assert draft.form == {"full_name": "张三"}
-
-
 @pytest.mark.parametrize("group", ["0", "3", "x", "1000"])
 def test_unknown_question_group_returns_404(group: str) -> None:
     _, gateway = signed_in(FakeDraft(PERMIT).answers)
