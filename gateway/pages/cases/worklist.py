@@ -41,8 +41,6 @@ WITHOUT_APPLICANTS = ("opinions", DONE)
 """The worklists whose cases may be another department's."""
 IF_ANY = ("to-call", "to-prepare", "to-confirm", "to-erase", "opinions")
 """The worklists that are often empty. Each has a tab only if somebody waits for this officer."""
-RETIRED = ("late",)
-"""Names of worklists that have no tab any more. Old URLs may still contain them."""
 LIMIT, FILED = "limit", "filed"
 """The two orders: the most urgent case first, or the newest."""
 MAX_COUNTED = 99
@@ -75,7 +73,7 @@ async def show_work(page: ThisPage) -> Response:
 
 
 async def _page(page: Page, query: WorklistQuery, status: int = 200) -> Response:
-    chosen = query.shown if query.shown in SHOWN + RETIRED else SHOWN[0]
+    chosen = query.shown if query.shown in SHOWN else SHOWN[0]
     sort = FILED if query.sort == FILED else LIMIT
     assigned = query.assigned
     work, others = await asyncio.gather(_list(page, chosen, query.cursor, assigned, sort), _other_work(page))
@@ -215,7 +213,7 @@ def list_in(params: Mapping[str, Any] | FormData) -> dict[str, str]:
     """Return the filters of the worklist from which an officer came. They are in the URL of the page or in its form.
     Without filters, the result is empty."""
     shown, assigned = str(params.get("shown", "")), str(params.get("assigned", ""))
-    found = {"shown": shown} if shown in SHOWN[1:] + RETIRED else {}
+    found = {"shown": shown} if shown in SHOWN[1:] else {}
     found |= {"sort": FILED} if params.get("sort") == FILED else {}
     return found | ({"assigned": assigned} if _ACCOUNT.fullmatch(assigned) else {})
 

@@ -40,16 +40,16 @@ from services.cases.rules import validation
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import call_tasks, states, undelivered_request_hold
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.deadlines import DUE_SOON, OVERDUE, stage_of
+from services.cases.rules.workflow.deadlines import OVERDUE, stage_of
 from services.cases.rules.workflow.states import SUPERVISOR
 
-ALL, MINE, FREE, LATE, ESCALATED = "all", "mine", "unassigned", "late", "escalated"
+ALL, MINE, FREE, ESCALATED = "all", "mine", "unassigned", "escalated"
 PASSED, WAITING, TO_CHECK, TO_CONFIRM, OPINIONS = "overdue", "waiting", "to-check", "to-confirm", "opinions"
 DONE, TO_CALL = "done", "to-call"
 TO_ERASE: Final = "to-erase"
 NOT_OPEN: Final = (TO_PREPARE, TO_CHECK, TO_CONFIRM, TO_ERASE, OPINIONS, DONE)
 """The filters that list more than open cases of the department. Nobody can be assigned to these."""
-FILTERS: Final = (ALL, MINE, FREE, PASSED, WAITING, TO_CALL, LATE, ESCALATED, *NOT_OPEN)
+FILTERS: Final = (ALL, MINE, FREE, PASSED, WAITING, TO_CALL, ESCALATED, *NOT_OPEN)
 MAX_COUNTED: Final = 100
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in states.OPEN)
@@ -285,7 +285,7 @@ def _filters_for(tx: Transaction, shown: str, assigned: str | None, sort: str | 
     if sort is not None and sort not in SORTS:
         raise InvalidInput([validation.field_error("/sort", "enum", list(SORTS))])
     assigned_to = {MINE: "me", FREE: "nobody"}
-    stages = {LATE: DUE_SOON, PASSED: OVERDUE, ESCALATED: stage_of(SUPERVISOR, tx.rules)}
+    stages = {PASSED: OVERDUE, ESCALATED: stage_of(SUPERVISOR, tx.rules)}
     by_urgency = Filters(
         handler=tx.actor.department,
         assigned=assigned_to.get(shown),

@@ -29,11 +29,11 @@ def test_names_come_from_the_directory_even_if_an_entry_is_closed() -> None:
     assert city.current().open_departments == []
 
 
-def test_polling_keeps_the_last_city_while_cases_is_down_or_older(
+def test_polling_keeps_the_last_city_while_cases_is_down_or_fails(
     monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     monkeypatch.setattr(city, "POLL_SECONDS", 0)
-    responses = [ServiceUnavailable("cases"), InternalError("MethodNotFound"), None, CHANGED, asyncio.CancelledError()]
+    responses = [ServiceUnavailable("cases"), InternalError("TypeError"), None, CHANGED, asyncio.CancelledError()]
     tags = []
 
     async def send(call: Call) -> Any:

@@ -117,7 +117,7 @@ def test_each_situation_gets_its_effect(city):
     assert city.post(f"/families/edit?row={row}", form).status_code == 422
     for effects in ({"open": "pays"}, {"": "prints"}):
         with pytest.raises(InvalidInput, match="/effects"):
-            city.call("confirm_family", [row], {"effects": effects}, actor=OPERATOR)
+            city.call("confirm_family", [row], {"effects": effects, "once_per": {row: "person"}}, actor=OPERATOR)
     city.post(f"/families/edit?row={row}", form | {"new_type": "摊位卡"})
     assert get_result(city, "stall")["situation_effects"] == {"close": "ends"}
 
