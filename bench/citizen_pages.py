@@ -29,7 +29,11 @@ PAGES = {"my cases": "/cases", "the first page": "/"}
 def measure(platform: Platform) -> tuple[float, dict[str, float]]:
     """Return the time of an empty call through the gateway, and the time of each page. All are medians in
     milliseconds."""
-    _fill(platform.environment["ONEHALL_CASES_DATABASE_URL"], account_of(platform, USERNAME))
+    _fill(
+        platform.environment["ONEHALL_CASES_DATABASE_URL"],
+        platform.environment["ONEHALL_CASES_KEY"],
+        account_of(platform, USERNAME),
+    )
     run_backfills(platform)
     empty = measure_empty_call(platform)
     cookies = sign_in(platform.environment["ONEHALL_BASE_URL"], USERNAME)
@@ -37,12 +41,13 @@ def measure(platform: Platform) -> tuple[float, dict[str, float]]:
     return empty, {name: asyncio.run(read(port, path, cookies)) for name, path in PAGES.items()}
 
 
-def _fill(url: str, citizen: str) -> None:
+def _fill(url: str, key: str, citizen: str) -> None:
     """Give the citizen a thousand cases.
 
     They belong to a service item that exists, because the pages use its texts to say what is missing.
     """
     seed_cases.fill(url, citizen, 1, CASES, own=CASES)
+    seed_cases.encrypt_forms(url, key)
     with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
         values = {"item": ITEM, "version": shipped().get(ITEM).version, "citizen": citizen}
         cursor.execute(

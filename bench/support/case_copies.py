@@ -40,7 +40,7 @@ def copy_case(
     session.execute(_PLAN, {"count": count, "days": days})
     numbers = list(session.execute(text("SELECT number FROM copies")).scalars())
     case = {"submitted_at": "submitted_at - ago", "updated_at": "updated_at - ago", "due_on": "due_on - age"}
-    case |= {"form": "NULL", "request_digest": "''", "idempotency_key": "NULL", "for_whom": "NULL"}
+    case |= {"idempotency_key": "NULL", "for_whom": "NULL"}
     stranger = {"applicant": "md5(copies.number)", "stated_code": "NULL", "stated_company": "NULL"}
     _copy(session, "cases", number, case if is_same_holder else case | stranger)
     # otherwise foreign keys and triggers keep their plans for a tiny table, and scan all cases for each row

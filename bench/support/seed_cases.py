@@ -13,10 +13,10 @@ import psycopg2
 
 from chassis.db.database import Database
 from chassis.util import clock
+from cli.upgrade.conversion import Conversion
+from cli.upgrade.encrypt_forms import EncryptForms
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.core.encryption import ciphers_of
-from services.cases.core.forms import conversion
 
 YEARS = 5
 OWN = 20
@@ -183,19 +183,29 @@ def fill(url: str, citizen: str, first: int, end: int, own: int = OWN) -> None:
 
 
 def encrypt_forms(url: str, key: str) -> None:
-    """Encrypt the seeded forms, which `cases` would otherwise do during the measurement."""
+    """Encrypt the seeded forms as an upgrade does. Until then, `cases` cannot read them."""
     database = Database(url, pool_size=1)
     try:
-        has_more = True
-        while has_more:
-            with database.transaction() as session:
-                has_more = conversion.encrypt_batch(session, ciphers_of(key).forms) > 0
+        convert_all(EncryptForms(database, {"ONEHALL_CASES_KEY": key}))
     finally:
         database.dispose()
     with closing(psycopg2.connect(url)) as connection:
         connection.autocommit = True
         connection.cursor().execute("VACUUM FULL cases")
         connection.cursor().execute("VACUUM ANALYZE cases, case_forms")
+
+
+def convert_all(conversion: Conversion) -> list[str]:
+    """Return the rows that were skipped as unreadable."""
+    unreadable: list[str] = []
+    cursor = ""
+    while True:
+        with conversion.database.transaction() as session:
+            batch = conversion.convert_batch(session, cursor)
+        if batch is None:
+            return unreadable
+        unreadable += batch.unreadable
+        cursor = batch.cursor
 
 
 def publish_items(url: str) -> None:

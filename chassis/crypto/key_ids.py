@@ -52,9 +52,20 @@ def read_keys(environment: Mapping[str, str], kind: KeyKind) -> tuple[str | None
     return key or None, other or None
 
 
+def require_keys(environment: Mapping[str, str], kind: KeyKind) -> tuple[str, str | None]:
+    """Like `read_keys`, for a caller that has checked the settings."""
+    return environment[variable_of(kind)], environment.get(variable_of(kind, is_other=True)) or None
+
+
 def find_configured(environment: Mapping[str, str]) -> set[KeyRef]:
     """Return the keys that these variables hold, including the second ones of a rotation."""
     return {KeyRef(kind, key_id(key)) for kind in KINDS for key in read_keys(environment, kind) if key}
+
+
+def find_convertible(environment: Mapping[str, str]) -> set[KeyRef]:
+    """Return the keys that a database may need before its upgrade, which moves ratings off the key of `cases`."""
+    configured = find_configured(environment)
+    return configured | {KeyRef("rating", key.id) for key in configured if key.kind == "cases"}
 
 
 def describe(keys: Iterable[KeyRef]) -> str:

@@ -5,12 +5,12 @@ from __future__ import annotations
 from pydantic import Field, SecretStr
 from pydantic_settings import BaseSettings
 
-from chassis.config.settings import Settings
+from chassis.config.settings import ProcessSettings
 from chassis.crypto import key_ids
 from chassis.crypto.key_ids import KeyKind
 
 
-class LostKeySettings(Settings):
+class LostKeySettings(ProcessSettings):
     lost_keys: str = Field(
         default="",
         pattern=r"^([0-9a-f]{12}(,[0-9a-f]{12})*)?$",

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import closing
 from pathlib import Path
 
-from chassis.crypto.key_ids import SERVICES, KeyRef, describe, find_configured
+from chassis.crypto.key_ids import SERVICES, KeyRef, describe, find_configured, find_convertible
 from cli.local import database
 from cli.local.console import Failure
 from cli.local.environment import key_variables
@@ -22,7 +22,7 @@ _STATEMENTS = Path(__file__).with_name("needed_keys.sql")
 
 
 def list_needed(platform: Platform) -> set[KeyRef]:
-    """Return the keys that the data needs. The optional ones count only once a database has recorded their use."""
+    """Return the keys that the data needs. Those of files and ratings count only once their use is recorded."""
     running = (platform.state.read_settings() or {}) | platform.environment
     needed = {key for key in find_configured(running) if key.kind not in ("files", "rating")}
     for service in SERVICES:
@@ -69,7 +69,7 @@ def _read_shell_keys() -> dict[str, str]:
 
 
 def require_keys(secrets: str, needed: Iterable[KeyRef]) -> None:
-    held = find_configured(read_keys(secrets)) | find_configured(_read_shell_keys())
+    held = find_convertible(read_keys(secrets)) | find_convertible(_read_shell_keys())
     lost = os.environ.get("ONEHALL_LOST_KEYS", "").split(",")
     if missing := [key for key in needed if key not in held and key.id not in lost]:
         raise Failure("this backup also needs {keys}: set it as ONEHALL_OTHER_..._KEY", keys=describe(missing))

@@ -5,32 +5,39 @@ from __future__ import annotations
 import shutil
 from collections.abc import Mapping
 from contextlib import closing
+from pathlib import Path
 from typing import Final
 
 import click
 import psycopg2
 
 from chassis.config import settings
+from chassis.crypto.key_ids import KeyRef
 from chassis.db import postgres
 from chassis.db.schema_check import read_schema
 from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.util.state_folder import state_folder
 from cli.common.settings_and_databases import operator_settings
+from cli.upgrade import key_checks
 from cli.upgrade.status import Status, read_status
 from gateway.files.settings import FileSettings
 
 _GB: Final = 1e9
 
 
-def require_upgradable(urls: Mapping[str, str], free_bytes: int | None) -> None:
+def require_upgradable(urls: Mapping[str, str], free_bytes: int | None, key_copy: Path | None) -> set[KeyRef]:
     """Raise `ClickException` with what the operator must do first. `free_bytes` is the free space on the database
-    server's disk, if the operator has given it: PostgreSQL does not tell it."""
+    server's disk, if the operator has given it: PostgreSQL does not tell it. Return the keys that `key_copy`
+    verifies."""
+    key_checks.require_usable()
     _require_settings()
     for service, url in urls.items():
         _require_database(service, url)
+    verified = key_checks.require_right(urls, key_copy)
     # an upgrade that has begun has used a part of the space already
     if read_status(urls) is Status.DUE:
         _require_space(urls, free_bytes)
+    return verified
 
 
 def _require_settings() -> None:

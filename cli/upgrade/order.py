@@ -5,6 +5,14 @@ from __future__ import annotations
 from typing import Final
 
 from cli.upgrade.conversion import Conversion
+from cli.upgrade.encrypt_forms import EncryptForms
+from cli.upgrade.encrypt_ratings import EncryptRatings, MoveRatingsToOwnKey
+from cli.upgrade.encrypt_texts import EncryptTexts
 
 # Those that encrypt come first, because the others use the services' code, which reads only encrypted rows.
-CONVERSIONS: Final[list[type[Conversion]]] = []
+CONVERSIONS: Final[list[type[Conversion]]] = [
+    EncryptForms,
+    EncryptTexts,
+    MoveRatingsToOwnKey,
+    EncryptRatings,
+]

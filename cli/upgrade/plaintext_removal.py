@@ -19,9 +19,8 @@ from chassis.db.postgres import DISABLE_TIMEOUTS, TCP_TIMEOUTS
 from cli.common.progress import Progress
 
 _MARK: Final = text("""
-    INSERT INTO converted_tables (name, filenode)
-    SELECT name, pg_relation_filenode(to_regclass(name)) FROM unnest(CAST(:tables AS text[])) AS name
-    ON CONFLICT (name) DO UPDATE SET filenode = excluded.filenode, rewritten_at = NULL
+    INSERT INTO converted_tables (name) SELECT unnest(CAST(:tables AS text[]))
+    ON CONFLICT (name) DO UPDATE SET rewritten_at = NULL
 """)
 _LIST_MARKED: Final = "SELECT name FROM converted_tables WHERE rewritten_at IS NULL ORDER BY name"
 _MARK_REWRITTEN: Final = "UPDATE converted_tables SET rewritten_at = now() WHERE name = %s"

@@ -11,11 +11,13 @@ from sqlalchemy import text
 
 from chassis import migrate
 from chassis.crypto import key_ids
+from chassis.crypto.key_ids import KeyRef
 from chassis.db.database import Database
 from chassis.tables import CREATE_CONVERSIONS
 from cli.commands.catalogue import document_links
 from cli.common.identity_context import note_change
 from cli.common.progress import Progress
+from cli.upgrade.key_checks import record_keys
 from cli.upgrade.plaintext_removal import rewrite_marked_tables
 from cli.upgrade.runner import run_conversions
 from cli.upgrade.status import UPGRADE
@@ -38,10 +40,11 @@ def open_databases(urls: Mapping[str, str]) -> Iterator[Mapping[str, Database]]:
             database.dispose()
 
 
-def run_upgrade(urls: Mapping[str, str]) -> None:
+def run_upgrade(urls: Mapping[str, str], verified: set[KeyRef]) -> None:
     with open_databases(urls) as databases:
         begin(databases)
         run_migrations()
+        record_keys(databases, verified)
         run_conversions(databases)
         for service in key_ids.SERVICES:
             rewrite_marked_tables(urls[service])

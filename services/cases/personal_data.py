@@ -236,7 +236,6 @@ TABLES: Final[Tables] = {
     "finding_figures": NotPersonal(),
     "findings_counted": NotPersonal(),
     "finished_releases": NotPersonal(),
-    "first_release": NotPersonal(),
     "converted_tables": NotPersonal(),
     "encryption_keys": NotPersonal(),
     "former_filters": NotPersonal(),

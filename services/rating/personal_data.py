@@ -72,7 +72,6 @@ TABLES: Final[Tables] = {
     "encryption_keys": NotPersonal(),
     "figures": NotPersonal(),
     "finished_releases": NotPersonal(),
-    "first_release": NotPersonal(),
     "matter_staff": NotPersonal(staff="subject"),
     "next_figures": NotPersonal(),
     "place_batches": NotPersonal(),

@@ -42,7 +42,6 @@ ratings = Table(
     Column("applicant", Text, nullable=False),
     Column("invited_at", DateTime(timezone=True)),
     Column("score", SmallInteger),
-    Column("comment", Text),
     Column("encrypted_comment", LargeBinary),
     Column("channel", Text),
     Column("rated_at", DateTime(timezone=True)),
@@ -69,16 +68,15 @@ _INVITE = text(
 _RATE = text(
     """
     INSERT INTO ratings (
-        number, item, department, region, kind, applicant, township, score, comment, encrypted_comment,
+        number, item, department, region, kind, applicant, township, score, encrypted_comment,
         channel, rated_at, sequence
     ) VALUES (
-        :number, :item, :department, :region, :kind, :applicant, :township, :score, :comment, :encrypted_comment,
+        :number, :item, :department, :region, :kind, :applicant, :township, :score, :encrypted_comment,
         :channel, :at, 1
     )
     ON CONFLICT (number) DO UPDATE SET
         township = excluded.township,
         score = excluded.score,
-        comment = excluded.comment,
         encrypted_comment = excluded.encrypted_comment,
         channel = excluded.channel,
         rated_at = excluded.rated_at,

@@ -42,7 +42,6 @@ def dump_schema(url: str) -> str:
     conversion."""
     pg_dump = str(database.binary("pg_dump"))
     options = ["--no-owner", "--inserts", "--exclude-table=outbox_2*", "--exclude-table-data=finished_releases"]
-    options.append("--exclude-table-data=first_release")
     options.append("--exclude-table-data=conversions")
     done = subprocess.run([pg_dump, *options, url], env={"PGTZ": "UTC"}, capture_output=True, text=True, check=True)
     return as_statements(done.stdout)

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Final
 
 from chassis.crypto.encryption import DataCipher, DecryptionError
@@ -35,13 +36,12 @@ QUERY: Final = " UNION ALL ".join(map(_select, _COLUMNS.values()))
 
 def can_decrypt(fact: Fact, environment: Mapping[str, str]) -> bool:
     column = _COLUMNS[fact.name]
-    key, other = read_keys(environment, _SERVICES[column.purpose])
-    if key is None:
-        return False
     row_key, ciphertext = map(bytes.fromhex, fact.value.split(":"))
     associated_data = column.associated_data_of(tuple(json.loads(row_key)))
-    try:
-        DataCipher(key, column.purpose, other).decrypt(ciphertext, associated_data)
-    except DecryptionError:
-        return False
-    return True
+    # in a backup from before an upgrade, ratings may have the key of `cases`
+    for key in (*read_keys(environment, _SERVICES[column.purpose]), *read_keys(environment, "cases")):
+        if key:
+            with suppress(DecryptionError):
+                DataCipher(key, column.purpose).decrypt(ciphertext, associated_data)
+                return True
+    return False

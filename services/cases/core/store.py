@@ -80,10 +80,9 @@ cases = Table(
     "cases",
     metadata,
     *(_column(name, annotation) for name, annotation in get_type_hints(Case).items()),
-    Column("held_licence", Text),
+    Column("held_licence", Text),  # this answer refers to a result, and stays plain for joins
     Column("form_revision", Integer, nullable=False, server_default="0"),
     Column("idempotency_key", Text),
-    Column("request_digest", LargeBinary, nullable=False),
     Column("origins", JSONB),  # see `origins.py`
     Column("begun_from", Text),
     Column("for_whom", LargeBinary),  # see `for_whom/store.py`
@@ -140,7 +139,7 @@ _FILE = Prepared(
     SELECT number, (SELECT id FROM draft) AS draft FROM filed
     """,  # noqa: S608
 )
-_WITH_REQUEST = select(*_CASE, cases.c.request_digest, text(form_loader.select_encrypted("request", "cases.number")))
+_WITH_REQUEST = select(*_CASE, text(form_loader.select_encrypted("request", "cases.number")))
 _FILED = _WITH_REQUEST.where(
     cases.c.applicant == bindparam("applicant"), cases.c.idempotency_key == bindparam("idempotency_key")
 )
@@ -244,12 +243,12 @@ _FILED_SINCE = text(
     " AND submitted_at >= :since AND status <> 'withdrawn')"
 )
 _HAS_OPEN = text(
-    "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND status = ANY (:open)"  # noqa: S608
-    f" AND coalesce({form_loader.licence_of()} = :licence, item = :item))"
+    "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND status = ANY (:open)"
+    " AND coalesce(held_licence = :licence, item = :item))"
 )
 _OPEN_BY_LICENCE = text(
-    f"SELECT {form_loader.licence_of()} AS licence, number FROM cases WHERE applicant = :applicant"  # noqa: S608
-    f" AND status = ANY (:open) AND {form_loader.licence_of()} IS NOT NULL ORDER BY number"
+    "SELECT held_licence AS licence, number FROM cases WHERE applicant = :applicant"
+    " AND status = ANY (:open) AND held_licence IS NOT NULL ORDER BY number"
 )
 _FIRST_ATTEMPT_KEY = text(
     """
@@ -426,7 +425,6 @@ def insert_case(tx: Transaction, filing: Filing, begun: Case, *, day: date, draf
 def _bind_form(tx: Transaction, filing: Filing) -> dict[str, object]:
     encrypted = form_store.encrypt(tx.ciphers.forms, form_store.Plain(filing.form, filing.request_digest))
     return {
-        "request_digest": b"",
         "held_licence": form_store.find_licence(filing.answers),
         "form_id": encrypted.id,
         "content": encrypted.content,
@@ -457,8 +455,8 @@ def load_with_digest(tx: Transaction, number: str) -> tuple[Case, bytes]:
 
 
 def _read_with_digest(tx: Transaction, row: Sequence[Any]) -> tuple[Case, bytes]:
-    *columns, plain, encrypted = row
-    return Case(*columns), form_loader.read_request(tx.ciphers.forms, bytes(plain), encrypted)
+    *columns, encrypted = row
+    return Case(*columns), form_loader.read_request(tx.ciphers.forms, encrypted)
 
 
 def has_filed_since(session: Session, applicant: str, item: str, since: datetime) -> bool:

@@ -433,7 +433,7 @@ CREATE TABLE cases (
     sequence integer NOT NULL,
     form jsonb,
     idempotency_key text,
-    request_digest bytea NOT NULL,
+    request_digest bytea DEFAULT '\x'::bytea NOT NULL,
     step text,
     handler text,
     assignee text,
@@ -575,7 +575,6 @@ CREATE TABLE conversions (
 
 CREATE TABLE converted_tables (
     name text NOT NULL,
-    filenode bigint NOT NULL,
     rewritten_at timestamp with time zone
 );
 
@@ -733,9 +732,7 @@ CREATE TABLE encryption_keys (
     claimed_at timestamp with time zone,
     verified_at timestamp with time zone,
     lost_at timestamp with time zone,
-    files_left bigint,
-    is_verified_for_texts boolean DEFAULT false NOT NULL,
-    encrypts_texts boolean DEFAULT false NOT NULL
+    files_left bigint
 );
 
 CREATE TABLE erasures (
@@ -897,10 +894,6 @@ CREATE TABLE findings_counted (
 CREATE TABLE finished_releases (
     version text NOT NULL,
     finished_at timestamp with time zone DEFAULT now() NOT NULL
-);
-
-CREATE TABLE first_release (
-    version text NOT NULL
 );
 
 CREATE TABLE form_confirmations (
@@ -1106,7 +1099,7 @@ CREATE TABLE joint_cases (
     channel text NOT NULL,
     submitted_at timestamp with time zone NOT NULL,
     idempotency_key text,
-    request_digest text NOT NULL
+    request_digest text DEFAULT ''::text NOT NULL
 );
 
 CREATE TABLE joint_declarations (
@@ -1781,7 +1774,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0173');
+INSERT INTO alembic_version VALUES ('0174');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2032,9 +2025,6 @@ ALTER TABLE ONLY findings
 
 ALTER TABLE ONLY finished_releases
     ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
-
-ALTER TABLE ONLY first_release
-    ADD CONSTRAINT first_release_pkey PRIMARY KEY (version);
 
 ALTER TABLE ONLY form_confirmations
     ADD CONSTRAINT form_confirmations_number_sequence_document_key UNIQUE (number, sequence, document);

@@ -46,7 +46,6 @@ class AnonymousRating:
 COLUMNS: Final = (
     "id",
     "score",
-    "comment",
     "encrypted_comment",
     "reasons",
     "about",

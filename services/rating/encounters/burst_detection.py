@@ -56,8 +56,8 @@ _LIST = text(
 )
 _COMMENTS = text(
     """
-    SELECT place, burst, id, comment, encrypted_comment FROM waiting_ratings
-    WHERE place = ANY (:places) AND burst = ANY (:kinds) AND (comment IS NOT NULL OR encrypted_comment IS NOT NULL)
+    SELECT place, burst, id, encrypted_comment FROM waiting_ratings
+    WHERE place = ANY (:places) AND burst = ANY (:kinds) AND encrypted_comment IS NOT NULL
     """
 )
 _COUNT = text("SELECT count(DISTINCT (place, burst)) FROM waiting_ratings WHERE burst = ANY (:kinds)")

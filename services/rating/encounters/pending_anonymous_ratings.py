@@ -48,7 +48,7 @@ _COLUMNS: Final = (*anonymous_store.COLUMNS, *_OWN, "pressure")
 _LISTED: Final = ", ".join(_COLUMNS)
 _ADD = text(f"INSERT INTO waiting_ratings ({_LISTED}) VALUES ({', '.join(f':{name}' for name in _COLUMNS)})")  # noqa: S608
 _CHANGE = text(
-    "UPDATE waiting_ratings SET score = :score, comment = :comment, reasons = :reasons, about = :about,"
+    "UPDATE waiting_ratings SET score = :score, reasons = :reasons, about = :about,"
     " encrypted_comment = :encrypted_comment, pressure = :pressure WHERE id = :id"
 )
 _OF_CODE = text(f"SELECT {_LISTED} FROM waiting_ratings WHERE code_hash = :code_hash")  # noqa: S608

@@ -58,14 +58,13 @@ _SAVE = Prepared(
 )
 _FORGET = text("DELETE FROM encounters WHERE number = :number AND sequence = :sequence AND NOT is_rated")
 _SET_CONTENT: Final = (
-    "score = :score, about = :about, served_by = :window, reasons = :reasons,"
-    " comment = :comment, encrypted_comment = :encrypted_comment"
+    "score = :score, about = :about, served_by = :window, reasons = :reasons, encrypted_comment = :encrypted_comment"
 )
 _ADD = text(
     """
     INSERT INTO encounter_ratings
-        (number, encounter, score, about, served_by, reasons, comment, encrypted_comment, channel, rated_at, sequence)
-    VALUES (:number, :encounter, :score, :about, :window, :reasons, :comment, :encrypted_comment, :channel, :at, 1)
+        (number, encounter, score, about, served_by, reasons, encrypted_comment, channel, rated_at, sequence)
+    VALUES (:number, :encounter, :score, :about, :window, :reasons, :encrypted_comment, :channel, :at, 1)
     """
 )
 _CHANGE = text(
@@ -80,7 +79,7 @@ _DETAILS = text(
 _CHANGE_CLOSING = text(
     f"UPDATE ratings SET {_SET_CONTENT}, sequence = sequence + 1 WHERE number = :number RETURNING sequence"  # noqa: S608
 )
-_SHOWN: Final = "score, comment, encrypted_comment, reasons, about, served_by, channel, rated_at"
+_SHOWN: Final = "score, encrypted_comment, reasons, about, served_by, channel, rated_at"
 _LOCK = text(
     f"SELECT number, encounter, {_SHOWN} FROM encounter_ratings"  # noqa: S608
     " WHERE number = :number AND encounter = :encounter FOR UPDATE"

@@ -29,11 +29,11 @@ _GET = f"SELECT {_LISTED} FROM matters WHERE id = :id"  # noqa: S608
 _LOAD, _LOCK = text(_GET), text(f"{_GET} FOR UPDATE")
 _LOAD_ALL = text(f"SELECT {_LISTED} FROM matters WHERE id = ANY (:ids)")  # noqa: S608
 _ADD_ENTRY = text(
-    "INSERT INTO matter_entries (matter, sequence, at, action, role, department, actor, text, encrypted_text)"
-    " VALUES (:matter, :sequence, :at, :action, :role, :department, :actor, :text, :encrypted_text)"
+    "INSERT INTO matter_entries (matter, sequence, at, action, role, department, actor, encrypted_text)"
+    " VALUES (:matter, :sequence, :at, :action, :role, :department, :actor, :encrypted_text)"
 )
 _ENTRIES = text(
-    "SELECT matter, sequence, at, action, role, department, actor, text, encrypted_text FROM matter_entries"
+    "SELECT matter, sequence, at, action, role, department, actor, encrypted_text FROM matter_entries"
     " WHERE matter = ANY (:ids) ORDER BY matter, sequence"
 )
 

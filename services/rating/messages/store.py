@@ -22,12 +22,12 @@ from services.rating.transaction import Transaction
 
 _TEXTS: Final = tables.MESSAGES.columns
 _STATE: Final = tuple(field.name for field in fields(Message) if field.name not in _TEXTS)
-_COLUMNS: Final = (*_STATE, *_TEXTS, *(f"encrypted_{name}" for name in _TEXTS))
+_COLUMNS: Final = (*_STATE, *(f"encrypted_{name}" for name in _TEXTS))
 _LISTED: Final = ", ".join(_COLUMNS)
 
 _ADVISORY_LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended(:key, 0))")
 # a row lock is written to the WAL, so the repeat's commit waits until the synchronous standby has the message
-_REPEATED = text("SELECT id, request, encrypted_request FROM messages WHERE request_key = :key FOR KEY SHARE")
+_REPEATED = text("SELECT id, encrypted_request FROM messages WHERE request_key = :key FOR KEY SHARE")
 _ADD = text(
     f"INSERT INTO messages ({_LISTED}, request_key)"  # noqa: S608
     f" VALUES ({', '.join(f':{name}' for name in _COLUMNS)}, :request_key)"
@@ -35,9 +35,7 @@ _ADD = text(
 _SAVE = text(
     f"UPDATE messages SET {', '.join(f'{name} = :{name}' for name in _STATE if name != 'id')} WHERE id = :id"  # noqa: S608
 )
-_SAVE_COMPETENT = text(
-    "UPDATE messages SET competent = :competent, encrypted_competent = :encrypted_competent WHERE id = :id"
-)
+_SAVE_COMPETENT = text("UPDATE messages SET encrypted_competent = :encrypted_competent WHERE id = :id")
 _GET = text(f"SELECT {_LISTED} FROM messages WHERE id = :id")  # noqa: S608
 _GET_ALL = text(f"SELECT {_LISTED} FROM messages WHERE id = ANY (:ids)")  # noqa: S608
 _STATUSES = text("SELECT id, status, department, region FROM matters WHERE kind = 'message' AND id = ANY (:ids)")
@@ -46,14 +44,14 @@ _MERGED = text("SELECT id FROM messages WHERE merged_into = :id ORDER BY id")
 _MERGED_LIMITS = text("SELECT own_due_on FROM messages WHERE merged_into = :id AND own_due_on IS NOT NULL")
 _WITH_BEGINNING = text(
     f"""
-    SELECT {_LISTED}, matter, sequence, text, encrypted_text
+    SELECT {_LISTED}, matter, sequence, encrypted_text
     FROM messages JOIN matter_entries entries ON entries.matter = messages.id AND entries.sequence = 1
     WHERE messages.id = ANY (:ids)
     """  # noqa: S608
 )
 _ANSWERS = text(
     """
-    SELECT DISTINCT ON (entry.matter) entry.matter, entry.sequence, entry.department, entry.text, entry.encrypted_text
+    SELECT DISTINCT ON (entry.matter) entry.matter, entry.sequence, entry.department, entry.encrypted_text
     FROM matter_entries AS entry JOIN matters ON matters.id = entry.matter
     WHERE entry.matter = ANY (:ids) AND matters.asker = :asker AND matters.kind = 'message' AND entry.action = 'answer'
         AND (:with_restricted OR NOT (SELECT is_restricted FROM messages WHERE messages.id = entry.matter))

@@ -266,7 +266,6 @@ CREATE TABLE conversions (
 
 CREATE TABLE converted_tables (
     name text NOT NULL,
-    filenode bigint NOT NULL,
     rewritten_at timestamp with time zone
 );
 
@@ -322,9 +321,7 @@ CREATE TABLE encryption_keys (
     claimed_at timestamp with time zone,
     verified_at timestamp with time zone,
     lost_at timestamp with time zone,
-    files_left bigint,
-    is_verified_for_texts boolean DEFAULT false NOT NULL,
-    encrypts_texts boolean DEFAULT false NOT NULL
+    files_left bigint
 );
 
 CREATE TABLE event_types (
@@ -363,10 +360,6 @@ WITH (fillfactor='70');
 CREATE TABLE finished_releases (
     version text NOT NULL,
     finished_at timestamp with time zone DEFAULT now() NOT NULL
-);
-
-CREATE TABLE first_release (
-    version text NOT NULL
 );
 
 CREATE TABLE held_back_ratings (
@@ -799,7 +792,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0037');
+INSERT INTO alembic_version VALUES ('0038');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -862,9 +855,6 @@ ALTER TABLE ONLY figures
 
 ALTER TABLE ONLY finished_releases
     ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
-
-ALTER TABLE ONLY first_release
-    ADD CONSTRAINT first_release_pkey PRIMARY KEY (version);
 
 ALTER TABLE ONLY held_back_ratings
     ADD CONSTRAINT held_back_ratings_pkey PRIMARY KEY (code_hash);

@@ -43,9 +43,7 @@ _LIST = text(
     """
 )
 _CHANGE = text("UPDATE rectifications SET score = :score, reasons = :reasons WHERE id = :id")
-_TAKE_BACK = text(
-    "UPDATE matter_entries SET text = NULL, encrypted_text = NULL WHERE matter = :id AND action = ANY (:actions)"
-)
+_TAKE_BACK = text("UPDATE matter_entries SET encrypted_text = NULL WHERE matter = :id AND action = ANY (:actions)")
 _DATE = text("UPDATE matter_entries SET at = :at WHERE matter = :id AND role = 'citizen'")
 _COUNT = text("UPDATE rectifications SET told = told + 1 WHERE id = :id RETURNING told")
 # open rectifications have no `closed_at`, and PostgreSQL sorts null as the latest time, so they come first

@@ -23,23 +23,22 @@ class TextCodec:
     cipher: DataCipher
 
     def encode(self, table: TextTable, values: Mapping[str, Any]) -> dict[str, Any]:
-        """Return the parameters of a statement, with both forms of each text. `values` include the primary key."""
+        """Return a statement's parameters, with `encrypted_<name>` for each text. `values` include the primary key."""
         key = [values[name] for name in table.primary_key]
         encoded = dict(values)
         for column in table.columns:
             encoded[f"encrypted_{column}"] = None
-            if values.get(column) is not None:
-                content = json.dumps(values[column], ensure_ascii=False).encode()
+            if (typed := encoded.pop(column, None)) is not None:
+                content = json.dumps(typed, ensure_ascii=False).encode()
                 padding = b" " * (-len(content) % _PADDING_BYTES)
                 encoded[f"encrypted_{column}"] = self.cipher.encrypt(content + padding, table.bind_to(column, key))
-                encoded[column] = None
         return encoded
 
     def read(self, table: TextTable, row: Row[Any], column: str, *, if_unreadable: object = UNREADABLE) -> Any:
-        """Return a value of a row that was selected with its primary key and both forms of this column."""
+        """Return a value of a row that was selected with its primary key and `encrypted_<column>`."""
         encrypted = getattr(row, f"encrypted_{column}")
         if encrypted is None:
-            return getattr(row, column)
+            return None
         content = self.cipher.decrypt_or_none(bytes(encrypted), table.bind_to(column, table.get_key(row)))
         return if_unreadable if content is None else json.loads(content)
 

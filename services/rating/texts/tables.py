@@ -1,4 +1,4 @@
-"""The columns with free text. Each has a twin, `encrypted_<name>`, and a value is in only one of the two.
+"""The columns with free text. A value is in `encrypted_<name>`. The column `<name>` is empty once upgraded.
 
 Published messages stay plain. Two other values stay plain because SQL groups by them: the counter that a rater names,
 and the keyword under which similar comments are grouped.

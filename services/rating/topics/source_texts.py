@@ -22,16 +22,16 @@ from services.rating.transaction import Transaction
 
 _RATINGS: Final = text(
     """
-    SELECT number AS id, number, department, region, applicant, item, score, reasons, comment, rated_at,
+    SELECT number AS id, number, department, region, applicant, item, score, reasons, rated_at,
         CAST(NULL AS date) AS month, township, CAST(NULL AS integer) AS encounter, encrypted_comment
     FROM ratings WHERE number = ANY (:ids) AND score IS NOT NULL
     UNION ALL
-    SELECT number || '-' || encounter, number, department, region, applicant, item, score, reasons, comment, rated_at,
+    SELECT number || '-' || encounter, number, department, region, applicant, item, score, reasons, rated_at,
         NULL, township, encounter, encrypted_comment
     FROM encounter_ratings JOIN encounters USING (number)
     WHERE encounter = encounters.sequence AND number = ANY (:numbers) AND number || '-' || encounter = ANY (:ids)
     UNION ALL
-    SELECT id, NULL, department, region, NULL, item, score, reasons, comment, NULL, month, NULL, NULL,
+    SELECT id, NULL, department, region, NULL, item, score, reasons, NULL, month, NULL, NULL,
         encrypted_comment
     FROM anonymous_ratings WHERE id = ANY (:ids)
     """

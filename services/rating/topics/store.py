@@ -25,25 +25,25 @@ use the same words."""
 _RATINGS = text(
     f"""
     SELECT number AS id, number, CAST(NULL AS integer) AS encounter, department, region, applicant AS person, reasons,
-        comment, encrypted_comment, rated_at AS at, item
+        encrypted_comment, rated_at AS at, item
     FROM ratings WHERE score <= {_MIDDLE} AND rated_at >= :since AND rated_at < :until
-        AND (comment IS NOT NULL OR encrypted_comment IS NOT NULL OR reasons <> '{{}}')
+        AND (encrypted_comment IS NOT NULL OR reasons <> '{{}}')
     UNION ALL
     SELECT number || '-' || encounter, number, encounter, department, region, applicant, reasons,
-        comment, encrypted_comment, rated_at, item
+        encrypted_comment, rated_at, item
     FROM encounter_ratings JOIN encounters USING (number)
     WHERE encounter = encounters.sequence AND score <= {_MIDDLE} AND rated_at >= :since AND rated_at < :until
-        AND (comment IS NOT NULL OR encrypted_comment IS NOT NULL OR reasons <> '{{}}')
+        AND (encrypted_comment IS NOT NULL OR reasons <> '{{}}')
     UNION ALL
-    SELECT id, NULL, NULL, department, region, NULL, reasons, comment, encrypted_comment, NULL, item
+    SELECT id, NULL, NULL, department, region, NULL, reasons, encrypted_comment, NULL, item
     FROM anonymous_ratings WHERE score <= {_MIDDLE} AND month = :month AND is_detached
-        AND (comment IS NOT NULL OR encrypted_comment IS NOT NULL OR reasons <> '{{}}')
+        AND (encrypted_comment IS NOT NULL OR reasons <> '{{}}')
     ORDER BY at DESC NULLS LAST, id
     """  # noqa: S608 - the names are our own
 )
 _MESSAGES = text(
     f"""
-    SELECT id, matter, matter_entries.sequence, matters.department, region, asker AS person, text, encrypted_text, item
+    SELECT id, matter, matter_entries.sequence, matters.department, region, asker AS person, encrypted_text, item
     FROM matters JOIN matter_entries ON matter = id AND matter_entries.sequence = 1
     WHERE kind = 'message' AND topic <> 'praise' AND outcome IS DISTINCT FROM '{WITHDRAWN}'
         AND matters.department IS NOT NULL AND created_at >= :since AND created_at < :until
@@ -59,13 +59,13 @@ _FORGET = text("DELETE FROM said_groups WHERE month = :month")
 _ADD = text(
     """
     INSERT INTO said_groups
-        (month, department, area, about, topic, people, is_listed, sentences, encrypted_sentences, said)
-    VALUES (:month, :department, :area, :about, :topic, :people, :is_listed, :sentences, :encrypted_sentences, :said)
+        (month, department, area, about, topic, people, is_listed, encrypted_sentences, said)
+    VALUES (:month, :department, :area, :about, :topic, :people, :is_listed, :encrypted_sentences, :said)
     """
 )
 _GROUPS = text(
     """
-    SELECT month, department, area, about, topic, people, sentences, encrypted_sentences, (
+    SELECT month, department, area, about, topic, people, encrypted_sentences, (
         SELECT people FROM said_groups AS former WHERE month = :month_before AND department = :department
             AND area = :area AND former.about = listed.about AND former.topic = listed.topic
     ) AS month_before, (

@@ -1,4 +1,4 @@
-"""When encryption begins, and how `onehall key` and the processes keep a key from being lost."""
+"""How `onehall key` and the processes keep a key from being lost."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
-from functools import partial
 from pathlib import Path
 from unittest.mock import Mock
 from uuid import uuid4
@@ -19,29 +18,27 @@ import pytest
 from psycopg2.extensions import make_dsn
 from sqlalchemy import text
 
+from bench.support.seed_cases import convert_all
 from chassis.crypto.key_ids import key_id
 from chassis.db.database import Database
-from chassis.keys import conversions
 from chassis.keys.service_key import ServiceKey
-from chassis.keys.store import Claim
 from cli.commands.backups import decryption, queries, stored_texts
 from cli.commands.backups.inventory import Fact
 from cli.common import key_claims
 from cli.common.backup_lock import LOCK, open_lock
 from cli.local import key_backup
-from cli.local.database import binary
 from cli.local.platform import Platform
+from cli.upgrade.encrypt_ratings import EncryptRatings
+from cli.upgrade.plaintext_removal import rewrite_marked_tables
+from cli.upgrade.runner import run_conversions
 from gateway.files.encryption import FileKeys
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_name
 from onehall.contracts.actors import SYSTEM
-from onehall.contracts.errors import NotPermitted
-from onehall.contracts.release import VERSION
+from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from services.cases.diagnostics import encryption
 from services.cases.documents import files_key
 from services.rating import diagnostics
-from services.rating.encryption import ciphers_of
-from services.rating.texts import conversion
 from tests.support.cases.attachments import Hall
 from tests.support.factories.encryption_keys import KEY
 from tests.support.factories.sample_files import PDF
@@ -74,12 +71,11 @@ class Installation:
         return code, output + errors
 
     def start_cases(self, *keys, lost=()):
-        return self.start("cases", *keys, lost=lost).encrypts
+        self.start("cases", *keys, lost=lost)
 
     def start(self, service, *keys, lost=()):
         service_key = ServiceKey(service)
         service_key.start(list(map(key_id, keys)), list(map(key_id, lost)))
-        return service_key.claim
 
     def add_comment(self):
         """Store a plain comment, as release 0.8 does."""
@@ -91,7 +87,7 @@ class Installation:
         self.sql(insert, self.rating, topic=str(uuid4()))
 
     def convert_comments(self, key):
-        conversions.run(self.rating, conversion.TABLES, partial(conversion.encrypt_batch, ciphers=ciphers_of(key)))
+        convert_all(EncryptRatings(self.rating, {"ONEHALL_RATING_KEY": key}))
 
     def drill(self, **keys):
         """Return the facts about texts that a drill would find."""
@@ -113,14 +109,13 @@ class Installation:
         return Hall(self.cases).call("claim_files_key", list(map(key_id, keys)), True, actor=actor)
 
     def store(self, *keys):
-        store = FileStore(self.files.as_uri(), keys=FileKeys(*keys))
-        store.allow_writes(encrypts=bool(keys))
-        return store
+        return FileStore(self.files.as_uri(), keys=FileKeys(*keys))
 
     def add_file(self, *keys):
+        """Without a key, the file is plain, like one from before files were encrypted."""
         file = str(uuid4())
         self.sql("INSERT INTO pictures VALUES (:id, now(), :part, 1, '')", self.rating, id=file, part=PART)
-        self.store(*keys).write(file, PART, PDF)
+        self.store(*keys).write(file, PART, PDF, is_public=not keys)
         return file
 
     def findings(self):
@@ -140,133 +135,51 @@ def city(servers, tmp_path, monkeypatch):
     monkeypatch.setattr(os, "_exit", Mock(side_effect=SystemExit))
     yield city
     for database in (city.cases, city.rating):
-        city.sql("TRUNCATE encryption_keys, converted_tables, first_release, finished_releases", database)
-        for table in ("first_release", "finished_releases"):
-            city.sql(f"INSERT INTO {table} VALUES (:version)", database, version=VERSION)  # noqa: S608
+        city.sql("TRUNCATE encryption_keys, converted_tables, conversions", database)
     city.sql("DELETE FROM pictures; DELETE FROM said_groups; DELETE FROM said_months", city.rating)
     city.cases.dispose()
     city.rating.dispose()
 
 
-def test_a_new_platform_encrypts_at_once_and_asks_for_a_copy_of_each_key(city, monkeypatch):
-    assert city.start_cases(KEY)
-    assert not city.start_gateway()["encrypts_files"]
-    assert city.findings() == ["files-key-unset"]
-    assert city.start_gateway(OLD)["encrypts_files"]
+def test_the_doctor_asks_for_a_copy_of_each_key(city, monkeypatch):
+    city.start_cases(KEY)
+    city.start_gateway(OLD)
     assert city.findings() == []
     monkeypatch.setenv("ONEHALL_DEMO", "off")
     assert city.findings() == ["keys-unverified"]
-    code, output = city.key("verify", str(city.copy))
-    assert (code, "encrypted" in output) == (0, False), "encryption has not waited for this"
+    assert city.key("verify", str(city.copy))[0] == 0
     assert city.findings() == []
-    assert city.start_gateway(NEW, OLD)["encrypts_files"]
+    city.start_gateway(NEW, OLD)
     assert city.findings() == ["keys-unverified"]
 
 
-@pytest.mark.parametrize("order", [1, -1])
-def test_an_upgraded_platform_waits_for_the_finish_and_for_the_copy(city, order):
-    city.sql("DELETE FROM first_release; UPDATE finished_releases SET version = '0.7.0'")
+def test_the_doctor_asks_for_a_reseal_until_no_file_is_plain(city, monkeypatch):
+    monkeypatch.setattr(files_key, "_FILES", "SELECT 1")
     file = city.add_file()
-    steps = [
-        lambda: city.sql("UPDATE finished_releases SET version = '0.8.0'"),
-        lambda: city.key("verify", str(city.copy)),
-    ]
-    for step in steps[::order]:
-        assert (city.start_cases(KEY), city.start_gateway(OLD)["encrypts_files"]) == (False, False)
-        code, output = city.key("reseal")
-        assert code == 0
-        assert output.splitlines()[-1].startswith("Done, except for stored files, because `onehall upgrade finish`")
-        assert city.store().read(file, PART) == PDF
-        step()
-    assert (city.start_cases(KEY), city.start_gateway(OLD)["encrypts_files"]) == (True, True)
+    city.start_gateway(OLD)
+    assert city.findings() == ["files-left"]
     assert city.key("reseal")[0] == 0
-    assert (city.store().read(file, PART), city.store(OLD).read(file, PART)) == (None, PDF)
+    assert (city.store().read(file, PART), city.store(OLD).read(file, PART), city.findings()) == (None, PDF, [])
 
 
-def test_a_new_platform_encrypts_free_text_at_once(city):
-    assert city.start("cases", KEY).encrypts_texts
-    assert city.start("rating") == Claim(), "it also starts without any key"
-    assert city.start("rating", OF_RATING).encrypts_texts
-    assert city.rating_findings() == {}
+def test_an_upgrade_rewrites_what_had_plaintext_and_the_doctor_asks_for_a_new_backup(city, monkeypatch):
+    def find_file():
+        with city.rating.transaction() as session:
+            return session.execute(text("SELECT pg_relation_filenode('said_groups')")).scalar_one()
 
-
-@pytest.mark.parametrize("order", [1, -1])
-def test_a_platform_that_began_as_0_8_waits_with_free_text(city, order):
-    city.sql("UPDATE first_release SET version = '0.8.0'; UPDATE finished_releases SET version = '0.8.0'")
-    city.sql("DELETE FROM first_release; DELETE FROM finished_releases", city.rating)
-    verified_by_0_8 = "INSERT INTO encryption_keys VALUES ('cases', :id, now(), now(), now())"
-    city.sql(verified_by_0_8, id=key_id(KEY))
-
-    def finish():
-        for database in (city.cases, city.rating):
-            city.sql("INSERT INTO finished_releases VALUES ('0.9.0')", database)
-
-    def verify():
-        assert "encryption-waits" in city.findings()
-        assert "encryption-waits" in city.rating_findings()
-        assert "Free text is encrypted" in city.key("verify", str(city.copy))[1]
-
-    incomplete = city.copy.with_name("copy-of-0.8.json")
-    incomplete.write_text(city.copy.read_text().replace(OF_RATING, ""))
-    assert "lacks ONEHALL_RATING_KEY" in city.key("verify", str(incomplete))[1]
-    for step in [finish, verify][::order]:
-        assert (city.start("cases", KEY), city.start("rating", OF_RATING)) == (Claim(encrypts=True), Claim())
-        step()
-    for service, key in (("cases", KEY), ("rating", OF_RATING)):
-        assert city.start(service, key).encrypts_texts
-        assert city.start(service, NEW, key).encrypts_texts, "a rotation brings no plaintext back"
-
-
-def test_the_settings_of_0_8_verify_a_copy_for_forms_but_not_for_free_text(city):
-    def verify(**settings):
-        code, output = city.key("verify", str(city.copy), **settings)
-        assert code == 0
-        return output
-
-    released = {"RATING_DATABASE_URL": "", "RATING_KEY": ""}
-    for database in (city.cases, city.rating):
-        city.sql("DELETE FROM first_release", database)
-    city.start("cases", KEY)
-    output = verify(**released)
-    assert "ONEHALL_RATING_DATABASE_URL is not set" in output
-    assert "Free text is encrypted" not in output
-    assert (city.start("cases", KEY), city.start("rating", KEY)) == (Claim(encrypts=True), Claim())
-    assert "encryption-waits" in city.findings()
-
-    city.sql("DELETE FROM finished_releases", city.rating)
-    assert "Free text is encrypted after `onehall upgrade finish`" in verify()
-    verify(**released)
-    assert city.start("cases", KEY).encrypts_texts, "the complete check still counts"
-
-
-def test_a_reseal_without_the_database_of_ratings_says_that_they_may_need_the_previous_key(city):
-    city.start_cases(KEY)
-    city.start_cases(NEW, KEY)
-    code, output = city.key("reseal", CASES_KEY=NEW, OTHER_CASES_KEY=KEY, RATING_DATABASE_URL="", RATING_KEY="")
-    assert code == 0
-    assert "keep ONEHALL_OTHER_CASES_KEY" in output.splitlines()[-1]
-
-
-def test_the_doctor_names_each_step_until_no_plaintext_is_left(city):
     city.add_comment()
-    city.start("rating", OF_RATING)
-    assert list(city.rating_findings()) == ["texts-left"]
-    city.convert_comments(OF_RATING)
-    statements = city.rating_findings()["plaintext-in-dead-rows"].partition(": ")[2]
-    subprocess.run([binary("psql"), "-qX", city.rating.url], input=statements.encode(), check=True)
+    file = find_file()
+    monkeypatch.setenv("ONEHALL_RATING_KEY", OF_RATING)
+    city.sql("INSERT INTO conversions (name) VALUES ('encrypt-ratings')", city.rating)
+    run_conversions({"cases": city.cases, "rating": city.rating})
+    rewrite_marked_tables(city.rating.url)
+    assert find_file() != file
     now = datetime.now(UTC)
-    for _ in ("before the job has noticed", "afterwards"):
-        assert list(city.rating_findings(last_backup=now - timedelta(minutes=1))) == ["plaintext-in-backups"]
-        assert city.rating_findings(last_backup=now) == {}
-        city.convert_comments(OF_RATING)
+    assert list(city.rating_findings(last_backup=now - timedelta(minutes=1))) == ["plaintext-in-backups"]
+    assert city.rating_findings(last_backup=now) == {}
 
 
-@pytest.mark.parametrize(
-    "settings",
-    [{"RATING_KEY": NEW, "OTHER_RATING_KEY": KEY}, {"RATING_KEY": "", "CASES_KEY": NEW, "OTHER_CASES_KEY": KEY}],
-    ids=["to its own key", "with the key of cases"],
-)
-def test_rotation_backup_and_drill_cover_the_key_of_ratings(city, servers, monkeypatch, settings):
+def test_rotation_backup_and_drill_cover_the_key_of_ratings(city, servers, monkeypatch):
     def list_needed():
         return {key.id for key in key_backup.list_needed(servers) if key.kind == "rating"}
 
@@ -276,18 +189,32 @@ def test_rotation_backup_and_drill_cover_the_key_of_ratings(city, servers, monke
     assert list_needed() == set()
     city.start("rating", KEY)
     city.convert_comments(KEY)
-    assert (city.drill(CASES_KEY=KEY), city.drill(RATING_KEY=NEW)) == ({"texts": 3}, {"unreadable-texts": 3})
+    assert city.drill(RATING_KEY=NEW) == {"unreadable-texts": 3}
+    assert city.drill(RATING_KEY=NEW, CASES_KEY=KEY) == {"texts": 3}, "as in a backup from before an upgrade"
     city.start("rating", NEW, KEY)
     assert list_needed() == {key_id(KEY), key_id(NEW)}
-    for held in ([], [NEW]):
-        with pytest.raises(SystemExit):
-            city.start("rating", *held)
+    with pytest.raises(SystemExit):
+        city.start("rating", NEW)
 
-    output = city.key("reseal", **settings)[1]
+    output = city.key("reseal", RATING_KEY=NEW, OTHER_RATING_KEY=KEY)[1]
     assert f"ONEHALL_RATING_KEY {key_id(KEY)} is retired" in output
     assert "Keep ONEHALL_OTHER_RATING_KEY in the settings until nothing is left" in output
-    assert city.start("rating", NEW).encrypts_texts
+    city.start("rating", NEW)
     assert (list_needed(), city.drill(RATING_KEY=NEW)) == ({key_id(NEW)}, {"texts": 3})
+
+
+def test_a_process_that_has_started_before_its_database_works_only_after_the_check(city, monkeypatch):
+    monkeypatch.setattr("chassis.keys.service_key._CHECK_WAIT_SECONDS", 0)
+    monkeypatch.setattr("chassis.keys.service_key._RETRY_SECONDS", 0.01)
+    service_key = ServiceKey("rating")
+    with monkeypatch.context() as patch:
+        patch.setattr("chassis.keys.store.declare_lost", Mock(side_effect=ServiceUnavailable("database")))
+        service_key.start([key_id(OF_RATING)], [])
+        with pytest.raises(ServiceUnavailable):
+            service_key.require_checked()
+    monkeypatch.setattr("chassis.keys.service_key._CHECK_WAIT_SECONDS", 30)
+    service_key.require_checked()
+    assert key_id(OF_RATING) in key_claims.list_known(city.rating, "rating")
 
 
 def test_a_lost_key_of_ratings_deletes_nothing(city):
@@ -295,20 +222,10 @@ def test_a_lost_key_of_ratings_deletes_nothing(city):
     city.start("rating", OLD)
     city.convert_comments(OLD)
     assert "needs the key" in city.key("reseal")[1]
-    assert city.start("rating", OF_RATING, lost=[OLD]).encrypts_texts
+    city.start("rating", OF_RATING, lost=[OLD])
     assert "keys-lost" in city.rating_findings()
     assert city.key("reseal")[0] == 0
     assert city.drill(RATING_KEY=OLD) == {"texts": 1}
-
-
-def test_verifying_says_what_begins_to_be_encrypted(city):
-    city.sql("DELETE FROM first_release")
-    city.start_cases(KEY)
-    assert "New forms are encrypted from now on" in city.key("verify", str(city.copy))[1], "no gateway has the key"
-    city.start_cases(KEY)
-    city.start_gateway(NEW)
-    city.copy.write_text(f"{city.copy.read_text()} {NEW}")
-    assert "New files are encrypted from now on" in city.key("verify", str(city.copy))[1]
 
 
 @pytest.mark.parametrize("count", [0, 7, 2 * 10**9])
@@ -319,13 +236,11 @@ def test_the_first_claim_does_not_count_all_files_of_a_large_city(city, monkeypa
 
 
 def test_an_incomplete_copy_or_the_original_verifies_nothing(city, servers):
-    city.sql("DELETE FROM first_release")
     city.start_gateway(NEW)
     code, output = city.key("verify", str(city.copy))
     assert (code, f"lacks ONEHALL_FILES_KEY {key_id(NEW)}" in output) == (2, True)
     assert "kept elsewhere" in city.key("verify", str(servers.state.secrets))[1]
-    assert not city.start_cases(KEY)
-    assert city.findings() == ["encryption-waits"]
+    assert city.sql("SELECT FROM encryption_keys WHERE verified_at IS NOT NULL") == 0
 
 
 @pytest.mark.slow
@@ -336,16 +251,16 @@ def test_a_process_without_the_key_of_forms_refuses_to_start(city, module):
     done = subprocess.run([sys.executable, "-m", module], env=given, capture_output=True, timeout=90, check=False)
     assert done.returncode == 1
     assert f"ONEHALL_CASES_KEY: stored data needs the key {key_id(NEW)}".encode() in done.stderr
-    assert city.start_cases(NEW), "the wrong key was not recorded"
+    assert list(key_claims.list_known(city.cases, "cases")) == [key_id(NEW)]
 
 
 def test_a_key_that_is_declared_lost_deletes_nothing_and_can_come_back(city):
     city.start_gateway(OLD)
     file = city.add_file(OLD)
-    assert city.start_gateway(NEW)["missing"] == [key_id(OLD)]
-    assert city.start_gateway(OLD)["missing"] == []
+    assert city.start_gateway(NEW) == [key_id(OLD)]
+    assert city.start_gateway(OLD) == []
     city.start_cases(KEY, lost=[OLD])
-    assert city.start_gateway(NEW)["encrypts_files"]
+    assert city.start_gateway(NEW) == []
     assert city.key("reseal", FILES_KEY=NEW)[0] == 0
     assert city.findings() == ["keys-lost"]
     assert city.key("reseal", **ROTATING)[0] == 0
@@ -363,7 +278,7 @@ def test_the_previous_key_of_forms_is_needed_until_the_reseal(city):
     with pytest.raises(SystemExit):
         city.start_cases(NEW)
     assert "is retired" in city.key("reseal", CASES_KEY=NEW, OTHER_CASES_KEY=KEY)[1]
-    assert city.start_cases(NEW)
+    city.start_cases(NEW)
 
 
 def test_a_reseal_retires_the_key_of_files_only_if_it_has_converted_all(city, tmp_path):
@@ -372,20 +287,20 @@ def test_a_reseal_retires_the_key_of_files_only_if_it_has_converted_all(city, tm
     files = [city.add_file(OLD), city.add_file(OLD), city.add_file()]
     for wrong in (tmp_path, tmp_path / "not-mounted"):
         assert city.key("reseal", FILES_URL=wrong.as_uri(), **ROTATING)[0] == 2
-    for key in ("", NEW):
-        assert "needs the key" in city.key("reseal", FILES_KEY=key)[1]
+    assert "ONEHALL_FILES_KEY is missing" in city.key("reseal", FILES_KEY="")[1]
+    assert "needs the key" in city.key("reseal", FILES_KEY=NEW)[1]
     (damaged,) = (city.files / files[0]).iterdir()
     intact = damaged.read_bytes()
     damaged.write_bytes(intact[:-1])
     code, output = city.key("reseal", **ROTATING)
     assert (code, files[0] in output, city.findings()) == (2, True, ["files-left"])
-    assert city.start_gateway(NEW)["missing"] == [key_id(OLD)]
+    assert city.start_gateway(NEW) == [key_id(OLD)]
 
     damaged.write_bytes(intact)
     code, output = city.key("reseal", **ROTATING)
     assert code == 0
     assert output.splitlines()[-1].startswith("Done: ")
-    assert (city.start_gateway(NEW)["missing"], city.findings()) == ([], [])
+    assert (city.start_gateway(NEW), city.findings()) == ([], [])
     assert {city.store(NEW).read(file, PART) for file in files} == {PDF}
 
 
@@ -396,7 +311,7 @@ def test_a_reseal_does_not_get_ahead_of_the_gateway(city, monkeypatch):
     monkeypatch.setattr(key_claims, "LEASE", timedelta(minutes=1))
     monkeypatch.setattr(key_claims, "wait_for_processes", lambda _: city.start_gateway(OLD))
     assert "a process still encrypts" in city.key("reseal", **ROTATING)[1]
-    assert (city.store().read(file, PART), city.start_gateway(OLD)["missing"]) == (PDF, [])
+    assert (city.store().read(file, PART), city.start_gateway(OLD)) == (PDF, [])
 
 
 def test_a_reseal_pauses_during_a_backup(city):

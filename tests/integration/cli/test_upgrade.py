@@ -65,7 +65,7 @@ dispatch()
 # times, random ids and ciphertexts differ from run to run
 STABLE_COLUMNS = """
     SELECT table_name, string_agg(
-        CASE WHEN data_type IN ('bytea', 'uuid', 'timestamp with time zone') OR column_name IN ('filenode', 'body')
+        CASE WHEN data_type IN ('bytea', 'uuid', 'timestamp with time zone') OR column_name = 'body'
         THEN quote_ident(column_name) || ' IS NULL' ELSE quote_ident(column_name) END, ', ' ORDER BY column_name)
     FROM information_schema.columns WHERE table_schema = 'public' GROUP BY table_name
 """

@@ -9,10 +9,15 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import text
 
+from bench.support.seed_cases import convert_all
 from chassis.crypto.encryption import DataCipher
+from chassis.crypto.key_ids import key_id
 from chassis.db.database import Database
 from chassis.db.key_rotation import reencrypt
 from chassis.domain.text_placeholders import UNREADABLE
+from chassis.keys import store as keys
+from cli.upgrade.encrypt_ratings import EncryptRatings, MoveRatingsToOwnKey
+from cli.upgrade.encrypting_conversion import ReadBackFailed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, IdempotencyKeyReused
 from services.rating.encounters.anonymous_author_access import get_anonymous_rating
@@ -20,7 +25,7 @@ from services.rating.encrypted_columns import OF_RATING_KEY
 from services.rating.encryption import ciphers_of
 from services.rating.messages import queries as messages
 from services.rating.queries import get_rating, list_own_ratings
-from services.rating.texts import conversion
+from services.rating.texts import tables
 from services.rating.topics import queries as topics
 from services.rating.topics import store as topic_store
 from services.rating.topics.grouping import group
@@ -91,7 +96,7 @@ def database(servers):
 
 @pytest.fixture
 def configure(monkeypatch):
-    """Change the keys or the gate for all drivers."""
+    """Change the keys for all drivers."""
 
     def change(**options):
         for name, value in options.items():
@@ -111,12 +116,17 @@ def find_markers(content):
     return {marker for marker in MARKERS if marker in str(content) or marker.encode().hex() in str(content)}
 
 
-def convert(database):
-    """Return how many rows stay plain."""
-    while True:
-        with database.transaction() as session:
-            if not conversion.encrypt_batch(session, CIPHERS):
-                return conversion.count_plain(session)
+def store_plain(database):
+    """Put all texts into the plain columns, in which older releases stored them."""
+    with database.transaction() as session:
+        codec = rating_transaction(session).texts
+        for table in tables.ALL:
+            is_row = " AND ".join(f"{name} = :{name}" for name in table.primary_key)
+            changes = ", ".join(f"{column} = :{column}, encrypted_{column} = NULL" for column in table.columns)
+            update = text(f"UPDATE {table.name} SET {changes} WHERE {is_row}")  # noqa: S608
+            for row in session.execute(text(f"SELECT * FROM {table.name}")).all():  # noqa: S608
+                plain = {column: codec.read(table, row, column) for column in table.columns}
+                session.execute(update, row._asdict() | plain)
 
 
 @pytest.mark.attack("a dump shows what somebody has reported")
@@ -136,44 +146,49 @@ def test_no_text_is_in_a_dump_and_all_survive_a_key_rotation(database, configure
         city.send_report("something else")
 
 
-def test_an_interrupted_conversion_loses_nothing(database, configure, monkeypatch):
-    configure(encrypts_texts=False)
+def test_the_conversion_encrypts_every_text_or_stops(database, monkeypatch):
     city = City(database)
     shown = city.read_all()
+    store_plain(database)
     plain = dump(database)
     assert find_markers(plain) == MARKERS
+    conversion = EncryptRatings(database, {"ONEHALL_RATING_KEY": KEY})
 
     with monkeypatch.context() as patch:
         patch.setattr(DataCipher, "encrypt", lambda *_: b"damaged")
-        with pytest.raises(conversion.ReadBackFailed):
-            convert(database)
+        with pytest.raises(ReadBackFailed):
+            convert_all(conversion)
     assert dump(database) == plain
 
-    monkeypatch.setattr(conversion, "BATCH_SIZE", 2)
-    with database.transaction() as dying:
-        assert conversion.encrypt_batch(dying, CIPHERS) == 2
-        assert convert(database) == 2, "locked rows are skipped"
-        dying.rollback()
-    assert city.read_all() == shown
-    assert convert(database) == 0
+    monkeypatch.setattr("cli.upgrade.encrypting_conversion.BATCH_SIZE", 2)
+    convert_all(conversion)
     assert city.read_all() == shown
     assert find_markers(dump(database)) == set()
     assert city.send_report()["id"] == city.report["id"]
 
 
-def test_a_replica_that_does_not_encrypt_yet_can_change_encrypted_rows(database, configure):
+def test_ratings_move_from_the_key_of_cases_to_their_own_past_a_damaged_one(database, configure, monkeypatch):
     city = City(database)
-    _, message = city.write(place=PLACE)
-    configure(encrypts_texts=False)
-    city.act(city.officer, message, "refer", competent="the court")
-    city.named.change(3, 1, comment="changed")
-    assert convert(database) == 0
-
-    shown = city.see(city.officer, message)
-    assert (shown["place"], shown["competent"]) == (PLACE, "the court")
-    assert city.call(city.named.citizen, get_rating, city.named.number)["comment"] == "changed"
+    writer, damaged = city.write()
     with database.transaction() as session:
-        assert "secret-case 停车太难了" not in decrypt_all(session).values()
+        keys.claim(session, "rating", key_id(KEY))
+        session.execute(text("UPDATE matter_entries SET encrypted_text = 'x' WHERE matter = :id"), damaged)
+    shown = city.read_all()
+    conversion = MoveRatingsToOwnKey(database, {"ONEHALL_CASES_KEY": KEY, "ONEHALL_RATING_KEY": NEW_KEY})
+    before = dump(database)
+    with monkeypatch.context() as patch:
+        patch.setattr(DataCipher, "encrypt", lambda *_: b"damaged")
+        with pytest.raises(ReadBackFailed):
+            convert_all(conversion)
+    assert dump(database) == before
+
+    monkeypatch.setattr("cli.upgrade.encrypting_conversion.BATCH_SIZE", 2)
+    assert convert_all(conversion) == [f"a text of matter_entries {damaged['id']}"]
+    configure(ciphers=ciphers_of(NEW_KEY))
+    assert city.read_all() == shown
+    assert city.see(writer, damaged)["history"][0]["text"] == UNREADABLE
+    with database.transaction() as session:
+        assert keys.list_missing(session, "rating", [key_id(NEW_KEY)]) == []
 
 
 def test_work_goes_on_with_unreadable_texts_and_does_not_overwrite_them(database, configure):

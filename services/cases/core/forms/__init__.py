@@ -1,1 +1,1 @@
-"""Filed forms at rest: their encryption, and the conversion of plain ones."""
+"""The encryption of filed forms at rest."""

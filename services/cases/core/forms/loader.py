@@ -1,8 +1,4 @@
-"""The only way to read a filed form: a statement selects `of_case()` or `of_part()`, and `read` returns the answers.
-
-A form is in its plain column until it is encrypted into `case_forms`. If it is in both, the plain one is newer: a
-replica has corrected it before learning that encryption has begun.
-"""
+"""The only way to read a filed form: a statement selects `of_case()` or `of_part()`, and `read` returns the answers."""
 # ruff: noqa: S608 - the names are our own
 
 from __future__ import annotations
@@ -18,8 +14,8 @@ from onehall.contracts.errors import UnreadableForm
 
 log = logging.getLogger(__name__)
 
-Stored: TypeAlias = dict[str, Any] | str | None
-"""Plain answers, or the id and the ciphertext of a row of `case_forms` in hexadecimal. It fits into JSON rows, too."""
+Stored: TypeAlias = str | None
+"""The id and the ciphertext of a row of `case_forms` in hexadecimal, so that it fits into JSON rows, too."""
 
 Reader: TypeAlias = Callable[[DataCipher, Stored], dict[str, Any] | None]
 """`read` or `read_or_none`."""
@@ -29,18 +25,12 @@ _ID_BYTES: Final = 16
 
 def of_case(case: str = "cases") -> str:
     """Return the SQL expression for a case's form. `case` is the alias of the table."""
-    return f"coalesce({case}.form, to_jsonb({select_encrypted('content', f'{case}.number')}))"
+    return select_encrypted("content", f"{case}.number")
 
 
 def of_part(part: str) -> str:
     """Return the SQL expression for the form of a row of `joint_parts`. It is null unless the part waits."""
-    key = f"{part}.joint || ' ' || {part}.item"
-    return f"coalesce({part}.form, to_jsonb({select_encrypted('content', key)}))"
-
-
-def licence_of(case: str = "cases") -> str:
-    """Return the SQL expression for the answer `held_licence`. It refers to a result, and stays plain for joins."""
-    return f"CASE WHEN {case}.form IS NULL THEN {case}.held_licence ELSE {case}.form ->> 'held_licence' END"
+    return select_encrypted("content", f"{part}.joint || ' ' || {part}.item")
 
 
 def select_encrypted(column: str, key: str) -> str:
@@ -54,7 +44,7 @@ def bind_to(column: str, row_id: object) -> bytes:
 
 def read(cipher: DataCipher, stored: Stored) -> dict[str, Any]:
     """Return the answers, or raise `UnreadableForm`."""
-    answers: dict[str, Any] = stored if isinstance(stored, dict) else json.loads(decrypt(cipher, "content", stored))
+    answers: dict[str, Any] = json.loads(decrypt(cipher, "content", stored))
     return answers
 
 
@@ -66,9 +56,9 @@ def read_or_none(cipher: DataCipher, stored: Stored) -> dict[str, Any] | None:
         return None
 
 
-def read_request(cipher: DataCipher, plain: bytes, encrypted: str | None) -> bytes:
+def read_request(cipher: DataCipher, encrypted: str | None) -> bytes:
     """Return the digest of the request that has filed a case. Imported cases and parts have an empty one."""
-    return decrypt(cipher, "request", encrypted) if encrypted else plain
+    return decrypt(cipher, "request", encrypted) if encrypted else b""
 
 
 def decrypt(cipher: DataCipher, column: str, encrypted: str | None) -> bytes:

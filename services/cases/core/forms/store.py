@@ -27,10 +27,7 @@ _SAVE: Final = with_next(
     SET content = coalesce(excluded.content, known.content), request = coalesce(excluded.request, known.request)
     """)
 )
-_FORGET_REQUEST: Final = text(
-    "WITH plain AS (UPDATE cases SET request_digest = '' WHERE number = :number AND request_digest <> '')"
-    " UPDATE case_forms SET request = NULL WHERE key = :number"
-)
+_FORGET_REQUEST: Final = text("UPDATE case_forms SET request = NULL WHERE key = :number")
 _DELETE: Final = with_next(text("DELETE FROM case_forms WHERE key = :key"))
 
 

@@ -43,9 +43,9 @@ _JOINT_COLUMNS = ", ".join(_JOINT)
 
 _INSERT = text(
     f"""
-    INSERT INTO joint_cases ({_JOINT_COLUMNS}, idempotency_key, request_digest)
+    INSERT INTO joint_cases ({_JOINT_COLUMNS}, idempotency_key)
     VALUES (
-        next_case_number(:day), {", ".join(f":{name}" for name in _JOINT if name != "number")}, :idempotency_key, ''
+        next_case_number(:day), {", ".join(f":{name}" for name in _JOINT if name != "number")}, :idempotency_key
     )
     ON CONFLICT (applicant, idempotency_key) DO NOTHING
     RETURNING number
@@ -65,7 +65,7 @@ _LOCK_OF = text(
 )
 _LOCK_OF_SKIP_LOCKED = text(f"{_LOCK_OF.text} SKIP LOCKED")
 _FILED = text(
-    f"SELECT {_JOINT_COLUMNS}, request_digest, {form_loader.select_encrypted('request', 'joint_cases.number')}"  # noqa: S608
+    f"SELECT {_JOINT_COLUMNS}, {form_loader.select_encrypted('request', 'joint_cases.number')}"  # noqa: S608
     " FROM joint_cases WHERE applicant = :applicant AND idempotency_key = :key"
 )
 _LIST = text(
@@ -177,8 +177,8 @@ def load_filed(tx: Transaction, applicant: str, key: str | None) -> tuple[JointC
     row = tx.session.execute(_FILED, {"applicant": applicant, "key": key}).one_or_none()
     if row is None:
         return None
-    *columns, plain, encrypted = row
-    return JointCase(*columns), form_loader.read_request(tx.ciphers.forms, bytes.fromhex(plain), encrypted)
+    *columns, encrypted = row
+    return JointCase(*columns), form_loader.read_request(tx.ciphers.forms, encrypted)
 
 
 def list_of(session: Session, scope: Scope, before: str | None, limit: int) -> list[JointCase]:

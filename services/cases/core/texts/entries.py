@@ -56,7 +56,7 @@ def mask(note: str | None, details: Details) -> Content:
 def restore(cipher: DataCipher, note: str | None, details: Details, stored: loader.Encrypted | None) -> Content:
     """Put the texts, or placeholders, back where the markers are."""
     if stored is None:
-        return _replace_texts(note, details, lambda _, plain: loader.read(cipher, plain))
+        return _replace_texts(note, details, lambda _path, _marker: UNREADABLE)
     content = loader.read(cipher, stored)
     if content in (ERASED, UNREADABLE):
         return _replace_texts(note, details, lambda _path, _marker: content)

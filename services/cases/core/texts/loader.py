@@ -1,7 +1,7 @@
 """The only way to read a typed text: a statement selects `TextColumn.select()`, and `read` returns the text.
 
-A text is in its plain column until it is encrypted into `case_texts`. The column then has `MARKER`. An entry of the
-history can have several texts (`entries.py`).
+A text is encrypted in `case_texts`, and its own column has `MARKER`, unless the text is empty. An entry of the history
+can have several texts (`entries.py`).
 """
 # ruff: noqa: S608 - the names are our own
 
@@ -24,6 +24,7 @@ class Encrypted(TypedDict):
 
 
 Stored: TypeAlias = Encrypted | str
+"""A string is the column's own value: the text is empty, or its row of `case_texts` is missing."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +63,7 @@ def select_encrypted(key: str) -> str:
 def read(cipher: DataCipher, stored: Stored) -> str:
     """Return the text, or a placeholder. This never raises, because a lost text must not stop its case."""
     if isinstance(stored, str):
-        return UNREADABLE if stored == MARKER else stored
+        return UNREADABLE if stored else ""
     if stored["content"] is None:
         return ERASED
     plain = cipher.decrypt_or_none(bytes.fromhex(stored["content"]), stored["key"].encode())

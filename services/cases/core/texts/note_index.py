@@ -61,15 +61,14 @@ def index_text(ciphers: Ciphers, note: str) -> Indexed:
 
 
 def has_words(alias: str) -> str:
-    """Return the SQL condition for a note with all words of `bind_words`: plain, or hashed with either key."""
-    spellings = [f"{alias}.words @> CAST(:{name} AS text[])" for name in ("words", "hashes", "other_hashes")]
+    """Return the SQL condition for a note with all words of `bind_words`, hashed with either key."""
+    spellings = [f"{alias}.words @> CAST(:{name} AS text[])" for name in ("hashes", "other_hashes")]
     return f"({' OR '.join(spellings)})"
 
 
 def bind_words(ciphers: Ciphers, words: Sequence[str]) -> dict[str, list[str]]:
     by_word = [ciphers.words.hashes(word) for word in words]
     return {
-        "words": list(words),
         "hashes": [hashes[0] for hashes in by_word],
         "other_hashes": [hashes[-1] for hashes in by_word],
     }

@@ -30,7 +30,7 @@ _LIST: Final = Prepared(
     "existing",
     f"""
     WITH listed AS ((
-        SELECT c.number, c.item, c.joint, c.joint_item, c.status, c.submitted_at, r.valid_until, c.applicant, c.form,
+        SELECT c.number, c.item, c.joint, c.joint_item, c.status, c.submitted_at, r.valid_until, c.applicant,
             r.paper, c.item_version, c.region, r.issued_on, c.for_whom
         FROM cases c
         LEFT JOIN LATERAL (SELECT * FROM results WHERE number = c.number AND status = 'valid' OFFSET 0) AS r ON true
@@ -40,7 +40,7 @@ _LIST: Final = Prepared(
         )
         ORDER BY c.number DESC LIMIT {MAX_LISTED}
     ) UNION ALL
-        SELECT NULL, p.item, j.number, j.item, 'waiting', j.submitted_at, NULL, j.applicant, p.form,
+        SELECT NULL, p.item, j.number, j.item, 'waiting', j.submitted_at, NULL, j.applicant,
             NULL, p.item_version, NULL, NULL, NULL
         FROM joint_cases j JOIN joint_parts p ON p.joint = j.number
         WHERE j.applicant = :applicant AND p.item = ANY (CAST(:items AS text[]))

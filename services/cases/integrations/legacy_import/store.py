@@ -64,7 +64,7 @@ def add_notes(tx: Transaction, imported: Sequence[ImportedCase]) -> None:
 
 def _row(imported: ImportedCase) -> dict[str, Any]:
     values = {name: getattr(imported.case, name) for name in _FIELDS}
-    return values | {"form": dict(imported.form), "idempotency_key": None, "request_digest": b""}
+    return values | {"form": dict(imported.form), "idempotency_key": None}
 
 
 def _history(imported: ImportedCase) -> list[Mapping[str, Any]]:

@@ -16,7 +16,6 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.core.authorization_sql import SCOPES, Scope, in_scope, in_scopes, scopes_values
 from services.cases.core.beneficiary_name import name_source, read_name
-from services.cases.core.forms import loader as form_loader
 from services.cases.core.offers.store import RUNNING_LIST, select_waiting
 from services.cases.core.transaction import Transaction
 from services.cases.filing.drafts.store import FILED_AS
@@ -86,7 +85,7 @@ _READY: Final = f"""
 # a certificate whose holder has applied again needs no reminder
 _ENDING: Final = f"""
     WITH applied AS (
-        SELECT item, {form_loader.licence_of()} AS licence FROM cases WHERE applicant = :applicant AND {_IS_OPEN}
+        SELECT item, held_licence AS licence FROM cases WHERE applicant = :applicant AND {_IS_OPEN}
     )
     SELECT number, serial, item, item_version, issued_on, valid_until, paper, department,
         (SELECT region FROM cases WHERE cases.number = r.number) AS region,

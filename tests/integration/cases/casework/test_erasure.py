@@ -10,7 +10,6 @@ import yaml
 from chassis.domain.text_placeholders import ERASED
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from services.cases.core.texts import conversion
 from services.cases.lists import worklist
 from tests.support.cases.driver import CLERK, OFFICER, SUPERVISOR, Driver
 from tests.support.cases.erasures import ask, colleague_of, erase, find_key
@@ -30,10 +29,6 @@ ITEMS = [service("rent", name="租房补贴申领", documents={"lease": {"name":
 
 class Desk(Office):
     note = None
-    encrypts_texts = True
-
-    def context(self, at):
-        return super().context(at) | {"encrypts_texts": self.encrypts_texts}
 
     def apply_with_card(self):
         number = self.apply("rent")
@@ -185,9 +180,7 @@ def test_a_shared_file_stays_until_each_part_has_erased_it(cases_database):
             birth.call("get_attachment", erased)
 
 
-@pytest.mark.parametrize("is_encrypted", [True, False])
-def test_a_text_leaves_history_notice_notes_and_search_and_the_case_goes_on(desk, is_encrypted):
-    desk.encrypts_texts = is_encrypted
+def test_a_text_leaves_history_notice_notes_and_search_and_the_case_goes_on(desk):
     number = desk.apply("rent")
     desk.act(number, "request_correction", note=SECRET, missing=[{"text": f"{SECRET}的证明"}])
     for note in (SECRET, SECRET, "已电话联系"):
@@ -205,8 +198,6 @@ def test_a_text_leaves_history_notice_notes_and_search_and_the_case_goes_on(desk
         assert "王五" not in str(rows)
     words = desk.sql("SELECT words FROM case_notes WHERE number = :number ORDER BY id", number=number)
     assert list(map(bool, words)) == [False, False, True]
-    while desk.do(lambda tx: conversion.encrypt_batch(tx.session, tx.ciphers)):
-        pass
     assert desk.sql("SELECT count(content) FROM case_texts WHERE number = :number", number=number) == [1]
     assert [note["text"] for note in desk.read_case(number)["notes"]] == [ERASED, ERASED, "已电话联系"]
     notice = desk.call("get_notice", number, 2)

@@ -69,9 +69,6 @@ ITEMS = [
 class Desk(Office):
     note = None
 
-    def context(self, at):
-        return super().context(at) | {"encrypts_texts": True, "encrypts_forms": True}
-
     def apply_with_stranger(self, item, **answers):
         self.answers = {
             "place": f"{STRANGER}家门口",

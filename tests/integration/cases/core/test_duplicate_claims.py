@@ -366,22 +366,6 @@ def test_after_a_full_pass_the_backfill_reads_only_newer_and_corrected_cases(cit
     assert city.count_older() >= 1, "another process knows nothing of it"
 
 
-def test_a_correction_saved_by_the_previous_release_is_indexed_again(city, invoice):
-    right = secrets.token_hex(9).upper()
-    corrected, of_previous = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
-    of_right = city.file(REFUND, invoice_number=right)
-    with city.database.transaction() as session:
-        # the previous release only saves the form
-        cases.save_form(
-            transaction(session, encrypts_forms=False),
-            corrected,
-            cases.load_form(transaction(session), corrected) | {"invoice_number": right},
-        )
-    assert city.duplicates(of_previous) == []
-    city.count_older()
-    assert city.duplicates(of_right) == [corrected]
-
-
 def test_the_backfill_skips_a_locked_case_until_its_next_run(city, invoice):
     held, free = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
     with city.database.transaction() as session:

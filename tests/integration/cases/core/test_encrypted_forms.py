@@ -1,17 +1,20 @@
 """Filed forms are encrypted at rest, older ones are converted, and an unreadable one never counts as empty."""
 
+import json
 import uuid
 from dataclasses import replace
 
 import pytest
 
 from chassis.db import cooldown_keys
+from cli.upgrade.encrypt_forms import EncryptForms
+from cli.upgrade.encrypting_conversion import ReadBackFailed
 from onehall.contracts.errors import IdempotencyKeyReused, UnreadableForm
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims.commands import backfill_hashes, is_backfill_behind
 from services.cases.core.duplicate_claims.queries import find_repeated
 from services.cases.core.encryption import ciphers_of
-from services.cases.core.forms import conversion, store
+from services.cases.core.forms import store
 from services.cases.core.handling.idempotency import KEY_TTL, is_repeated
 from services.cases.core.joint_parts import store as joint_parts
 from services.cases.documents.prefilling.store import iterate_answered
@@ -19,6 +22,7 @@ from services.cases.documents.requirements import loaders
 from services.cases.lists.my_cases.queries import list_by_state
 from tests.support.cases.driver import OFFICER
 from tests.support.cases.joint import INSURANCE, REGISTRATION, Birth
+from tests.support.cases.plaintext import KEYS, encrypt_plaintext, store_plain_form
 from tests.support.cases.transactions import SHIPPED
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 
@@ -27,20 +31,14 @@ REFUNDER = replace(OFFICER, department=SHIPPED.get(REFUND).department)
 
 
 class City(Birth):
-    encrypts_forms = True
-
-    def context(self, at):
-        return super().context(at) | {"encrypts_forms": self.encrypts_forms}
-
     def claim(self, **application):
         return self.submit_form(REFUND, **application)["number"]
 
     def convert(self):
-        while self.do(lambda tx: conversion.encrypt_batch(tx.session, CIPHERS.forms)):
-            pass
+        encrypt_plaintext(self.database)
 
     def count_plain(self):
-        return self.do(lambda tx: conversion.count_plain(tx.session))
+        return self.do(lambda tx: EncryptForms(self.database, KEYS).count_remaining(tx.session, ""))
 
 
 @pytest.fixture
@@ -50,18 +48,13 @@ def city(cases_database):
     return city
 
 
-@pytest.fixture
-def before(city):
-    """The same citizen, at a replica that does not encrypt yet."""
-    return city.given(encrypts_forms=False)
-
-
 @pytest.mark.parametrize("item", [REFUND, "birth"])
 @pytest.mark.parametrize("is_old", [False, True])
-def test_no_form_or_digest_stays_plain_and_a_repeated_filing_is_recognised(city, before, item, is_old):
-    number = (before if is_old else city).submit_form(item, key="once")["number"]
+def test_no_form_or_digest_stays_plain_and_a_repeated_filing_is_recognised(city, item, is_old):
+    number = city.submit_form(item, key="once")["number"]
     if is_old:
-        assert not city.sql("SELECT id FROM case_forms WHERE starts_with(key, :number)", number=number)
+        store_plain_form(city.database, number)
+        assert city.count_plain() > 0
         city.convert()
     assert city.count_plain() == 0
     assert city.submit_form(item, key="once")["number"] == number
@@ -69,18 +62,21 @@ def test_no_form_or_digest_stays_plain_and_a_repeated_filing_is_recognised(city,
         city.submit_form(item, key="once", telephone="13900000001")
 
 
-def test_the_conversion_keeps_answers_names_and_duplicates(city, before):
+def test_the_conversion_keeps_answers_names_and_duplicates(city):
     invoice = uuid.uuid4().hex[:18].upper()
-    first, second = (before.claim(invoice_number=invoice) for _ in range(2))
+    first, second = (city.claim(invoice_number=invoice) for _ in range(2))
     shown = city.read_case(second, REFUNDER), city.do(list_by_state)
     assert [repeat["number"] for repeat in shown[0]["repeats"]] == [first]
+    for number in (first, second):
+        store_plain_form(city.database, number)
     city.convert()
     assert (city.read_case(second, REFUNDER), city.do(list_by_state)) == shown
 
 
-def test_a_converted_part_begins_with_its_answers_and_leaves_no_copy(city, before):
-    city.number = before.file()["number"]
+def test_a_converted_part_begins_with_its_answers_and_leaves_no_copy(city):
+    city.number = city.file()["number"]
     forms = city.do(joint_parts.load_forms, city.number)
+    store_plain_form(city.database, city.number)
     city.convert()
     city.decide(REGISTRATION)
     assert city.do(cases.load_form, city.parts()[INSURANCE]["number"]) == forms[INSURANCE]
@@ -88,35 +84,29 @@ def test_a_converted_part_begins_with_its_answers_and_leaves_no_copy(city, befor
     assert not city.sql("SELECT id FROM case_forms WHERE starts_with(key, :parts)", parts=f"{city.number} ")
 
 
-def test_the_last_correction_wins_while_replicas_disagree(city, before):
-    number = before.claim(key="once")
-    for replica, licence in ((city, "1"), (before, "2"), (before, None), (city, "3")):
-        form = city.example(REFUND, held_licence=licence)
-        replica.do(cases.save_form, number, form)
-        for _ in ("as saved", "converted"):
-            assert city.do(cases.load_form, number) == form
-            found = city.do(lambda tx: cases.list_open_by_licence(tx.session, tx.actor.subject))
-            assert found == ({licence: number} if licence else {})
-            city.convert()
-        assert city.count_plain() == 0
+@pytest.mark.parametrize("licence", ["2", None])
+def test_a_plain_correction_of_an_encrypted_form_wins(city, licence):
+    number = city.claim(key="once")
+    city.do(cases.save_form, number, city.example(REFUND, held_licence="1"))
+    form = city.example(REFUND, held_licence=licence)
+    city.sql("UPDATE cases SET form = :form WHERE number = :number", form=json.dumps(form), number=number)
+    city.convert()
+    assert city.do(cases.load_form, number) == form
+    found = city.do(lambda tx: cases.list_open_by_licence(tx.session, tx.actor.subject))
+    assert found == ({licence: number} if licence else {})
     assert city.claim(key="once") == number
 
 
-def test_the_conversion_does_not_wait_for_a_case_that_somebody_changes(city, before):
-    held, _ = before.claim(), before.claim()
-    with city.transaction() as tx:
-        cases.lock_case(tx.session, held)
-        city.convert()
-    assert city.count_plain() == 1
-
-
-def test_a_form_that_reads_back_differently_stays_plain(city, before, monkeypatch):
-    number, encrypt = before.claim(), store.encrypt
+def test_a_form_that_reads_back_differently_stays_plain(city, monkeypatch):
+    number, encrypt = city.claim(), store.encrypt
     form = city.do(cases.load_form, number)
-    monkeypatch.setattr(store, "encrypt", lambda cipher, plain, _: encrypt(cipher, plain._replace(form="{}")))
-    with pytest.raises(UnreadableForm):
-        city.convert()
+    store_plain_form(city.database, number)
+    with monkeypatch.context() as patch:
+        patch.setattr(store, "encrypt", lambda cipher, plain, _: encrypt(cipher, plain._replace(form="{}")))
+        with pytest.raises(ReadBackFailed):
+            city.convert()
     assert city.sql("SELECT form FROM cases WHERE number = :number", number=number) == [form]
+    city.convert()
 
 
 @pytest.mark.parametrize(

@@ -11,19 +11,24 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
+from bench.support.seed_cases import convert_all
+from chassis.crypto.encryption import DataCipher
 from chassis.db.key_rotation import reencrypt
 from chassis.domain.for_whom import ACCOUNT_REQUEST
 from chassis.domain.text_placeholders import UNREADABLE
+from cli.upgrade.encrypt_texts import EncryptTexts
+from cli.upgrade.encrypting_conversion import ReadBackFailed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed
 from services.cases.casework.progress.queries import list_standing
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.store import load_history
-from services.cases.core.texts import conversion, entries, note_index
+from services.cases.core.texts import entries, note_index
 from services.cases.encrypted_columns import OF_CASES_KEY
 from services.cases.lists.queries import list_cases
 from tests.support.cases.driver import OFFICER, CaseDriver
 from tests.support.cases.joint import REGISTRATION, Birth
+from tests.support.cases.plaintext import KEYS, encrypt_plaintext, store_plain_texts
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 
 COLLEAGUE = replace(OFFICER, subject="texts-colleague")
@@ -35,7 +40,6 @@ class Office(CaseDriver):
     item = "elderly-card"
     versions = "*"
     note = None
-    encrypts_texts = True
     ciphers = CIPHERS
 
     def __init__(self, database):
@@ -44,7 +48,7 @@ class Office(CaseDriver):
         self.typed = []
 
     def context(self, at):
-        return super().context(at) | {"encrypts_texts": self.encrypts_texts, "ciphers": self.ciphers}
+        return super().context(at) | {"ciphers": self.ciphers}
 
     def word(self):
         self.typed.append("".join(random.choices(string.ascii_lowercase, k=16)))
@@ -81,11 +85,10 @@ class Office(CaseDriver):
         self.work("confirm_for_colleague", request, actor=COLLEAGUE)
 
     def convert(self):
-        while self.do(lambda tx: conversion.encrypt_batch(tx.session, self.ciphers)):
-            pass
+        encrypt_plaintext(self.database)
 
     def count_plain(self):
-        return self.do(lambda tx: conversion.count_plain(tx.session))
+        return self.do(lambda tx: EncryptTexts(self.database, KEYS).count_remaining(tx.session, ""))
 
     def list_in_dump(self):
         tables = self.sql("SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")
@@ -105,12 +108,6 @@ def office(cases_database):
     return office
 
 
-@pytest.fixture
-def before(office):
-    """The same case, at a replica that does not encrypt yet."""
-    return office.given(encrypts_texts=False)
-
-
 def test_no_typed_text_is_in_a_dump_and_all_are_on_the_page_and_in_the_case_file(office):
     for _ in office.type_everywhere():
         page = str(office.read_case())
@@ -127,39 +124,36 @@ def test_the_applicants_data_export_has_the_texts_of_the_history(office):
     assert [word for word in office.typed if word not in export] == []
 
 
-def test_a_conversion_that_is_interrupted_in_every_batch_changes_no_text(office, before, monkeypatch):
-    monkeypatch.setattr(conversion, "BATCH_SIZE", 3)
-    list(before.type_everywhere())
-    assert office.list_in_dump() == office.typed
+def test_a_conversion_that_is_interrupted_in_every_batch_changes_no_text(office, monkeypatch):
+    monkeypatch.setattr("cli.upgrade.encrypting_conversion.BATCH_SIZE", 3)
+    list(office.type_everywhere())
     shown = office.read_case(), office.work("export_case", True)
+    store_plain_texts(office.database, office.number)
+    assert office.list_in_dump() == office.typed
+    conversion, cursor = EncryptTexts(office.database, KEYS), ""
     while left := office.count_plain():
         with pytest.raises(InterruptedError), office.transaction() as tx:  # noqa: PT012
-            conversion.encrypt_batch(tx.session, CIPHERS)
+            conversion.convert_batch(tx.session, cursor)
             raise InterruptedError
-        assert office.count_plain() == left
-        assert office.do(lambda tx: conversion.encrypt_batch(tx.session, CIPHERS))
-        assert (before.read_case(), before.work("export_case", True)) == shown
-        assert office.finds(office.typed[0])
+        with office.transaction() as tx:
+            assert conversion.count_remaining(tx.session, cursor) == left
+            cursor = conversion.convert_batch(tx.session, cursor).cursor
+    assert (office.read_case(), office.work("export_case", True)) == shown
+    assert office.finds(office.typed[0])
     assert office.list_in_dump() == []
 
 
 @pytest.mark.parametrize("entrypoint", ["add_note", "ask_applicant"])
-def test_a_text_that_reads_back_differently_stays_plain(office, before, monkeypatch, entrypoint):
-    before.work(entrypoint, office.word())
-    encrypt = CIPHERS.texts.encrypt
-    monkeypatch.setattr(CIPHERS.texts, "encrypt", lambda plain, key: encrypt(plain.upper(), key))
-    with pytest.raises(conversion.TextChanged):
-        office.convert()
+def test_a_text_that_reads_back_differently_stays_plain(office, monkeypatch, entrypoint):
+    office.work(entrypoint, office.word())
+    store_plain_texts(office.database, office.number)
+    encrypt = DataCipher.encrypt
+    with monkeypatch.context() as patch:
+        patch.setattr(DataCipher, "encrypt", lambda cipher, plain, key: encrypt(cipher, plain.upper(), key))
+        with pytest.raises(ReadBackFailed):
+            convert_all(EncryptTexts(office.database, KEYS))
     assert office.list_in_dump() == office.typed
-
-
-def test_the_conversion_does_not_wait_for_a_locked_row(office, before):
-    before.add_note()
-    before.work("ask_applicant", office.word())
-    with office.transaction() as tx:
-        tx.session.execute(text("SELECT FROM case_history WHERE number = :n FOR UPDATE"), {"n": office.number})
-        office.convert()
-    assert office.list_in_dump() == office.typed[1:]
+    office.convert()
 
 
 @pytest.mark.parametrize(
@@ -191,7 +185,7 @@ def test_unreadable_texts_are_shown_as_such_and_stop_nothing(office, damage):
     assert [gap["kind"] for gap in export["record"]["gaps"]].count("key-lost") == 6
 
 
-def test_notes_are_found_at_each_stage_of_a_key_rotation(office, before):
+def test_notes_are_found_at_each_stage_of_a_key_rotation(office):
     (column,) = (column for column in OF_CASES_KEY if column.name == "case_texts.content")
 
     def reseal(ciphers):
@@ -201,7 +195,7 @@ def test_notes_are_found_at_each_stage_of_a_key_rotation(office, before):
     behind, ahead = office.given(ciphers=ciphers_of(KEY, NEW_KEY)), office.given(ciphers=ciphers_of(NEW_KEY, KEY))
     after = office.given(ciphers=replace(ciphers_of(NEW_KEY), forms=CIPHERS.forms))
     try:
-        words = [replica.add_note() for replica in (before, behind, ahead)]
+        words = [replica.add_note() for replica in (office, behind, ahead)]
         assert all(replica.finds(f"行动 {word}") for replica in (behind, ahead) for word in words)
         assert not after.finds(words[1])
         assert reseal(ahead.ciphers) > 0
@@ -246,11 +240,14 @@ def test_the_database_and_the_service_agree_on_what_is_typed(cases_database, not
 
 
 @pytest.mark.parametrize(
-    ("encrypts", "change"),
+    ("is_encrypted", "change"),
     [(False, "note = mask_text(note)"), (True, "note = NULL"), (True, "actor = 'x'"), (True, "details = '{}'")],
 )
-def test_the_history_allows_no_other_change_than_the_conversion(office, encrypts, change):
-    office.given(encrypts_texts=encrypts).work("ask_applicant", office.word())
+def test_the_history_allows_no_other_change_than_the_conversion(office, is_encrypted, change):
+    office.work("ask_applicant", office.word())
+    if not is_encrypted:
+        store_plain_texts(office.database, office.number)
     with pytest.raises(DBAPIError, match="append-only"):
         office.sql(f"UPDATE case_history SET {change} WHERE number = :n AND note IS NOT NULL", n=office.number)
+    office.convert()
     assert office.do(load_history, office.number)[-1].note == office.typed[0]

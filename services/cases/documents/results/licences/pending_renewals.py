@@ -37,7 +37,7 @@ _PENDING: Final = f"""
     WITH RECURSIVE line AS (
         SELECT c.number, {form_loader.of_case("c")} AS form, r.id, r.status, r.valid_until, r.replaced_by
         FROM cases c
-        JOIN results r ON r.holder = c.applicant AND r.number || '-' || r.serial = {form_loader.licence_of("c")}
+        JOIN results r ON r.holder = c.applicant AND r.number || '-' || r.serial = c.held_licence
         WHERE c.{{}} = ANY (CAST(:keys AS text[])) AND c.status = ANY (CAST(:open AS text[]))
         UNION SELECT line.number, line.form, r.id, r.status, r.valid_until, r.replaced_by
         FROM line JOIN results r ON r.id = line.replaced_by AND r.valid_until = line.valid_until

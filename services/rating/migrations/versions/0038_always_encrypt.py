@@ -1,0 +1,27 @@
+"""Request the encryption of texts with the own key, and drop the record of whether encryption has begun."""
+
+from alembic import op
+
+from chassis.tables import request_conversions
+
+revision = "0038"
+down_revision = "0037"
+
+
+def upgrade() -> None:
+    op.execute("""
+        DROP TABLE first_release;
+        ALTER TABLE encryption_keys DROP is_verified_for_texts, DROP encrypts_texts;
+        ALTER TABLE converted_tables DROP filenode
+    """)
+    request_conversions(op, "move-ratings-to-own-key", "encrypt-ratings")
+
+
+def downgrade() -> None:
+    op.execute("""
+        CREATE TABLE first_release (version text PRIMARY KEY);
+        ALTER TABLE encryption_keys
+            ADD is_verified_for_texts boolean NOT NULL DEFAULT false,
+            ADD encrypts_texts boolean NOT NULL DEFAULT false;
+        ALTER TABLE converted_tables ADD filenode bigint NOT NULL DEFAULT 0
+    """)
