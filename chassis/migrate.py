@@ -21,7 +21,7 @@ import psycopg2
 from chassis.config.settings import database_url
 from chassis.db.postgres import DISABLE_TIMEOUTS, TCP_TIMEOUTS
 from chassis.db.schema_check import Schema, newest_revision, read_schema
-from chassis.messaging.event_history import LAST_POSITION, first_partitions
+from chassis.messaging.event_history import first_partitions
 from chassis.relay.retention import Retention
 from chassis.util import startup_wait
 from chassis.util.startup_wait import ServerUnavailable
@@ -36,10 +36,6 @@ _MIGRATION_LOCK = 0x0A1E
 _POLL_SECONDS = 0.5
 _WRONG_SETTING = re.compile("authentication failed|does not exist")
 """Errors at which waiting is of no use. libpq gives no SQLSTATE for an error before the connection exists."""
-_RECORD_TYPES = (
-    f"INSERT INTO event_types (type, after) SELECT type, ({LAST_POSITION}) FROM unnest(%s::text[]) AS new (type)"  # noqa: S608
-    " ON CONFLICT (type) DO NOTHING"
-)
 
 
 def migrate(service: str) -> None:
@@ -53,7 +49,6 @@ def migrate(service: str) -> None:
             if _is_behind(service):
                 upgrade(service)
     if service in topology.publishers():
-        _record_event_types(service)
         # make the partitions of the history as a relay does, in case the relays were off for months
         Retention(database_url(service), months=None).maintain()
 
@@ -65,14 +60,6 @@ def _is_behind(service: str) -> bool:
 
 def _read_schema(service: str) -> Schema:
     return read_schema(service, database_url(service))
-
-
-def _record_event_types(service: str) -> None:
-    """For each event type that is new in this release, save the position in the history after which its events begin.
-    This is the last position now, because no process that knows the type has run yet."""
-    types = [event.type for event in topology.events_of(service)]
-    with closing(psycopg2.connect(database_url(service))) as connection, connection, connection.cursor() as cursor:
-        cursor.execute(_RECORD_TYPES, (types,))
 
 
 def create(service: str) -> None:

@@ -88,9 +88,9 @@ def about_processes(statuses: Sequence[ProcessStatus]) -> Iterator[Finding]:
 
 
 def _release_of(status: Mapping[str, Any]) -> tuple[str, str]:
-    """Return the version and the commit of a process. One that reports no version is of a release before 0.5."""
+    """Return the version and the commit of a process."""
     commit = str(status["commit"])[:12]
-    return str(status.get("version") or "<0.5"), commit
+    return str(status.get("version", "unknown")), commit
 
 
 def _joined(releases: Iterable[tuple[str, str]], separator: str) -> dict[str, str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import json
 import select
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from math import prod
@@ -67,10 +67,6 @@ _SAVE_MARK_WITH_DEAD = """
 INSERT INTO queue_dead_letters (queue, handled, except_last, positions) VALUES (%s, %s, %s, %s)
 ON CONFLICT (queue) DO UPDATE SET handled = excluded.handled, except_last = excluded.except_last,
     positions = excluded.positions, are_lost = false
-"""
-_LOWER_MARK = """
-WITH dead AS (UPDATE queue_dead_letters SET handled = %(position)s, except_last = 0 WHERE queue = %(queue)s)
-UPDATE queue_positions SET handled = %(position)s, except_last = 0 WHERE queue = %(queue)s
 """
 # a queue has a row in the second table only while it has dead letters, and that mark is the newer one
 _QUEUE_STATES = """
@@ -290,10 +286,6 @@ class ReplayStore:
         """Save how far a queue was handled, except its dead letters at these positions of the history."""
         self._cursor.execute(_SAVE_MARK_WITH_DEAD, (queue, mark.position, mark.except_last, list(positions)))
 
-    def lower_mark(self, queue: str, position: int) -> None:
-        """Save that a queue was surely handled only up to this position, although a later position was saved before."""
-        self._cursor.execute(_LOWER_MARK, {"queue": queue, "position": position})
-
     def positions_of(self, letters: Sequence[DeadLetter]) -> list[int]:
         """Return the positions of these events in the history. Events that are not there are left out."""
         columns = [[getattr(letter, name) for letter in letters] for name in ("event_id", "subject", "sequence")]
@@ -325,19 +317,6 @@ class ReplayStore:
     def save_readers(self, readers: Mapping[str, int | None]) -> None:
         """Save how many programs read the queues of subscriptions. None says that it is not known."""
         self._cursor.execute(_SAVE_READERS, (list(readers), list(readers.values())))
-
-    def position_before(self, types: Collection[str]) -> int | None:
-        """Return the last position of the event history before the first event of these types. Return None if all
-        queues get these types already."""
-        found: int | None = self._rows("SELECT min(after) FROM event_types WHERE type = ANY (%s)", list(types))[0][0]
-        return found
-
-    def save_types_bound(self) -> None:
-        """Save that the queues get all event types that this relay knows."""
-        types = [event.type for event in topology.events_of(self._source)]
-        self._cursor.execute(
-            "UPDATE event_types SET after = NULL WHERE type = ANY (%s) AND after IS NOT NULL", (types,)
-        )
 
     # requests of owners and operators
 

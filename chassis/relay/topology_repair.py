@@ -61,7 +61,6 @@ class QueueMonitor:
         self._progress: defaultdict[str, ConsumerProgress] = defaultdict(ConsumerProgress)
         self._has_checked = False
         self._at_first_check: set[str] = set()
-        self._has_saved_types = False
         self._depths = Depths()
         self._checked: list[topology.Queue] = []
         self._counted_at: datetime | None = None
@@ -97,10 +96,6 @@ class QueueMonitor:
         self._save_marks(counted, position)
         if dead:
             self._store.save_dead(dead, seconds_old=COUNT_SECONDS)
-        # new queues do not matter here: they get the whole history, or may not be made at all
-        if not self._has_saved_types and all(queue.name in intact for queue in queues if queue.name in known):
-            self._store.save_types_bound()
-            self._has_saved_types = True
         if not self._has_checked:
             self._at_first_check = {queue.name for queue in (*queues, *external)}
         self._has_checked = True
@@ -177,10 +172,10 @@ class QueueMonitor:
         if deleted := state.stuck & replaceable:
             for queue in queues:
                 if names := sorted(deleted.intersection(queue.parts)):
-                    self._delete(queue, names, state)
+                    self._delete(queue, names)
             raise AMQPConnectionError("queues that did not come up were deleted")
 
-    def _delete(self, queue: topology.Queue, names: Collection[str], state: BrokerState) -> None:
+    def _delete(self, queue: topology.Queue, names: Collection[str]) -> None:
         """Delete these parts of a queue, and save from which position the queue is filled again."""
         for name in names:
             log.error("the queue %s does not come up; it is deleted, and then created and filled again", name)
@@ -188,9 +183,7 @@ class QueueMonitor:
         handled = self._store.handled(queue) if self._store.is_registered(queue.name) else 0
         # saved first, because the queue exists again for a moment below. If this relay died then, the next one would
         # not know that the queue has lost its events
-        self._restore(
-            queue, self._before_new(queue, broker_topology.bindings(queue) - state.bindings, handled), "lost queue"
-        )
+        self._restore(queue, handled, "lost queue")
         for name in names:
             broker_topology.clear_name(self._channel, name, queue.declared[name])
 
@@ -237,27 +230,12 @@ class QueueMonitor:
         if queue.name not in known:
             self._adopt(queue, exists)
         elif not exists:
-            self._restore(queue, self._before_new(queue, missing, self._store.handled(queue)), "lost queue")
+            self._restore(queue, self._store.handled(queue), "lost queue")
         elif missing:
-            self._bind_again(queue, self._before_new(queue, missing, known[queue.name].intact))
+            self._bind_again(queue, known[queue.name].intact)
         else:
             return True
         return False
-
-    def _before_new(self, queue: topology.Queue, missing: Iterable[tuple[str, str, str]], position: int) -> int:
-        """Return the position from which a queue needs the history again. This is `position`, or an earlier one if
-        bindings are missing for event types that no queue gets yet.
-
-        In an upgrade, the services are replaced first. Until the relay is replaced, too, it publishes their new events
-        but has bound no queue to them. So these events reach no queue, although every queue looks complete to the old
-        relay.
-        """
-        first = self._store.position_before([topology.type_of(pattern) for _, _, pattern in missing])
-        if first is None or first >= position:
-            return position
-        # if the queue is lost before it is live, it begins from the same position again
-        self._store.lower_mark(queue.name, first)
-        return first
 
     def _bind_again(self, queue: topology.Queue, position: int) -> None:
         """Restore a missing binding: the queue gets all events after `position` again, and then new ones. At the first

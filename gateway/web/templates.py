@@ -65,8 +65,8 @@ def version_of(file: str) -> str:
 def static_url(file: str) -> str:
     """Return the URL of a file in `static` under which browsers may cache it forever.
 
-    The version is part of the path, so it also applies to what a script imports. During an upgrade, two versions of the
-    gateway respond, and each lets browsers cache only its own files (`gateway/web/static_files.py`).
+    The version is part of the path, so it also applies to what a script imports. The gateway lets browsers cache only
+    the files of its own version (`gateway/web/static_files.py`).
     """
     return f"/static/v-{version_of(file)}/{file}"
 

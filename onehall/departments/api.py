@@ -2254,5 +2254,5 @@ class Api(Caller):
 
     def send_test(self, name: str) -> TestEvent:
         """Send an event of type `onehall.test` to this webhook or queue only. For a webhook, it is signed and
-        retried like any other event. Libraries before 0.7 cannot read it from a queue, and make it a dead letter."""
+        retried like any other event."""
         return self.request("POST", f"/subscriptions/{_part(name)}/test")

@@ -93,5 +93,5 @@ async def resume_webhook(services: Services, actor: Subscriber, name: str) -> Re
 @router.post("/test", status_code=202, response_model=TestEvent)
 async def send_test(services: Services, actor: Subscriber, name: str) -> Response:
     """Send an event of type `onehall.test` to this webhook or queue only. For a webhook, it is signed and retried like
-    any other event. Libraries before 0.7 cannot read it from a queue, and make it a dead letter."""
+    any other event."""
     return JSONResponse(await services.by(actor).call(cases.send_test, name), 202)

@@ -23,7 +23,7 @@ const send = async (draft, opener) => {
     ["item_version", draft.version],
     ["base", draft.base],
     ["begun_offline", 1],
-    // phones keep answers across upgrades, and the oldest ones name no page
+    // answers that a phone has kept may name no page
     ...(draft.page ? [["_save", `${draft.page}.${(draft.saves ?? 0) + 1}`]] : []),
     ...changes.map(([name]) => ["changed", name]),
     ...changes.flatMap(([name, values]) => values.map((value) => [name, value])),

@@ -87,7 +87,7 @@ def new_versions_of_files(
 def seed(
     session: Session, descriptions: Sequence[dict[str, Any]], at: datetime, *, adds_items: bool = True
 ) -> Published:
-    """Publish shipped items that are newer than the published ones. A replica that ships older ones changes nothing.
+    """Publish shipped items that are newer than the published ones.
 
     Without `adds_items`, the shipped items that are already published get their fixes, and no other one is added.
 

@@ -29,7 +29,7 @@ def more_at_the_source(locale: str) -> str:
 
 
 def _text(templates: dict[str, Any], changes: Sequence[str], name: str) -> dict[str, str]:
-    # a newer release may report a change for which there is no word here yet
+    # a stored change without a word of its own is left out, so that the bulletin still opens
     known = [templates["changes"][change] for change in changes if change in templates["changes"]]
     what = templates["separator"].join(known) or templates["changes"]["other"]
     return {part: templates[part].format(item=name, what=what) for part in ("title", "text")}

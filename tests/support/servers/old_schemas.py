@@ -60,7 +60,6 @@ def stored_before(
         with monkeypatch.context() as patch:
             patch.setattr("chassis.migrate._versions", lambda service: folder)
             patch.setattr("chassis.migrate.create", lambda service: None)
-            patch.setattr("chassis.migrate._record_event_types", lambda service: None)
             migrate(service)
         opened = Database(url)
         yield opened

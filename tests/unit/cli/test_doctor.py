@@ -215,7 +215,7 @@ def test_differing_commit_and_clock_are_reported():
 
 def test_a_process_that_reports_no_version_is_named_by_its_commit():
     commit = "761f833e1234"
-    version = "<0.5"
+    version = "unknown"
     lines = by_name(_about_processes([status_of("cases", commit=commit), status_of("cases", version="0.5.0")]))
     both = dict(sorted({version: commit, "0.5.0": "1a2b3c"}.items()))
     assert (

@@ -10,7 +10,6 @@ from sqlalchemy import text
 
 from chassis.messaging import broker_topology
 from chassis.messaging.dead_letters import DeadLetters, Filter
-from chassis.migrate import migrate
 from chassis.relay.management_api import Management
 from chassis.relay.replayer import BATCH, NEAR
 from onehall.contracts import topology
@@ -178,28 +177,6 @@ def test_a_lost_service_queue_is_recreated_with_all_its_parts_and_events(relay, 
         wait_until("nothing is lost", lambda: received.update(ids_in(connection, lost)) or received >= set(filed))
 
 
-SENT_BY_PREVIOUS_RELAY = text(
-    """
-    WITH sent AS (
-        UPDATE outbox SET position = last.position + row.at
-        FROM (SELECT id, row_number() OVER (ORDER BY id) AS at FROM outbox WHERE position IS NULL) AS row,
-            (SELECT coalesce(max(position), 0) AS position FROM outbox) AS last
-        WHERE outbox.id = row.id RETURNING outbox.position
-    )
-    UPDATE queue_positions SET position = (SELECT max(position) FROM sent), handled = (SELECT max(position) FROM sent),
-        except_last = 0
-    WHERE queue = :queue
-    """
-)
-"""The SQL statement that leaves the database as the previous version of the relay did. All events are published, and
-the relay has noted that the queue is empty because all of them were handled."""
-
-
-def unbound_types(database):
-    with database.transaction() as session:
-        return list(session.execute(text("SELECT type FROM event_types WHERE after IS NOT NULL")).scalars())
-
-
 def ids_in(connection, queue):
     return [properties.message_id for properties, _ in messages(connection, queue.name)]
 
@@ -325,30 +302,18 @@ def test_a_queue_of_an_earlier_version_is_recreated_with_all_unhandled_events(se
 
 
 @pytest.mark.slow
-def test_a_service_gets_events_of_a_new_type_that_the_previous_relay_published(
-    servers, cases_database, amqp_uri, subscription, monkeypatch
-):
-    monkeypatch.setenv("ONEHALL_CASES_DATABASE_URL", servers.environment["ONEHALL_CASES_DATABASE_URL"])
-    queue, new = topology.service_queue("rating", "cases"), "case.accepted"
+def test_a_service_gets_the_waiting_events_of_a_type_that_an_upgrade_binds(servers, amqp_uri, subscription):
+    queue = topology.service_queue("rating", "cases")
     with running(RELAY, servers.environment):
-        wait_until("all queues hear all types", lambda: unbound_types(cases_database) == [])
-        # `chassis.migrate` does this for a type that the running relay does not know, and to which it has bound no
-        # queue
-        with cases_database.transaction() as session:
-            session.execute(text("DELETE FROM event_types WHERE type = :type"), {"type": new})
-        migrate("cases")
-        assert unbound_types(cases_database) == [new]
+        subscription.go_live()
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
-        connection.channel().queue_unbind(queue.name, topology.exchange("cases"), f"{new}.#")
+        connection.channel().queue_unbind(queue.name, topology.exchange("cases"), "case.accepted.#")
         case = subscription.file_case(3)
-        with cases_database.transaction() as session:
-            session.execute(SENT_BY_PREVIOUS_RELAY, {"queue": queue.name})
         with running(RELAY, servers.environment):
             received = []
             wait_until(
                 "nothing is lost", lambda: received.extend(ids_in(connection, queue)) or set(received) >= set(case)
             )
-            wait_until("it is remembered", lambda: unbound_types(cases_database) == [])
 
 
 def test_a_failed_binding_raises_however_many_follow_it(subscription):

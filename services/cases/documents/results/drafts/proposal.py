@@ -31,9 +31,6 @@ def make_digest(draft: Draft) -> str:
     rows = [row for row in views.list_printed_fields(result, content, basis.item) if row["name"] != ENDED_NUMBER]
     shown: list[object] = [rows, content.annex, result.form, result.issuer_name, result.valid_from, result.valid_until]
     shown += [content.person, content.situation, content.line, basis.found.form]
-    # Releases from 0.8 on end the digest with this value. It must stay, because in every rolling upgrade one release
-    # may show a draft that the other approves.
-    shown.append(True)
     return hashlib.sha256(json.dumps(shown, sort_keys=True, default=str).encode()).hexdigest()
 
 

@@ -96,7 +96,7 @@ def test_a_filter_promises_neither_townships_nor_new_cases_of_a_closed_departmen
 
 def test_a_queue_shows_status_replay_and_dead_letters_and_guesses_no_count():
     text = department()[1].get(HERE).text
-    for shown in ("dept.civil-affairs.permits", "Active", "120 left", "3 since 3 Nov 2026", "before version 0.7"):
+    for shown in ("dept.civil-affairs.permits", "Active", "120 left", "3 since 3 Nov 2026", "onehall.test"):
         assert shown in text
     assert "Waiting: unknown. Readers: unknown." in text
 
