@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from chassis.db import feature_gates, job_scheduler
+from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain import staff_posts
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due, timer
-from chassis.util import clock
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CompanyChanged, WardCasesHeld
 from services.cases.core.base import rpc_in_transaction
@@ -18,7 +17,6 @@ from services.cases.core.handling import assignable_officers, staff_departure, w
 from services.cases.core.holdings.service import HoldingEntrypoints
 from services.cases.core.key_entrypoints import KeyEntrypoints
 from services.cases.core.parties import company_copies, stated_company
-from services.cases.core.texts import note_index
 
 
 class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoints):
@@ -52,12 +50,6 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
 
     @on_due(feature_gates.FINISHED)
     def on_upgrade_finished(self, session: Session, due: Due) -> None:
-        if not due.data and feature_gates.is_first_since(session, "1.0", due.key):
-            job_scheduler.at(session, clock.now(), note_index.REINDEX_LONG, due.key, {})
         # only the cases of releases up to 0.8 need this job
         if feature_gates.is_first_since(session, "0.9", due.key):
             stated_company.backfill(self.within(session), due)
-
-    @on_due(note_index.REINDEX_LONG)
-    def on_reindex_long_notes(self, session: Session, due: Due) -> None:
-        note_index.reindex_long(session, due, clock.now())

@@ -11,34 +11,23 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
-from datetime import datetime
 from typing import Any, Final, TypedDict
 
 from sqlalchemy import Row, text
 
-from chassis.db import job_scheduler
 from chassis.db.database import Database, Session
-from chassis.db.job_scheduler import Due
 from chassis.domain.text_placeholders import ERASED, UNREADABLE
 from services.cases.core.encryption import Ciphers
 from services.cases.core.texts import loader
 from services.cases.core.texts.tokenizer import tokenize
 
-REINDEX_LONG: Final = "reindex-long-notes"
-
 _BATCH_SIZE: Final = 200
-_SCAN_SIZE: Final = 5_000
-_FORMER_MAX_WORDS: Final = 500
-"""Releases up to 0.9 indexed only so many words of a note."""
 
 _LOCK_UNINDEXED: Final = text("SELECT id FROM case_notes WHERE words IS NULL LIMIT :most FOR UPDATE SKIP LOCKED")
 # all notes are listed, because a search for the next outdated one could exceed the statement timeout
 _NEXT: Final = text("SELECT id FROM case_notes WHERE id > :after ORDER BY id LIMIT :most")
 _LOCK_OUTDATED: Final = text(
     "SELECT id FROM case_notes WHERE id = ANY (:ids) AND hashed_with <> :current ORDER BY id FOR UPDATE"
-)
-_CLEAR_CUT: Final = text(
-    f"UPDATE case_notes SET words = NULL WHERE id = ANY (:ids) AND cardinality(words) = {_FORMER_MAX_WORDS}"
 )
 # apart from the lock, so that it sees the text that the lock's previous holder has left
 _LOAD: Final = text(f"SELECT id, {loader.NOTE.select()} AS stored FROM case_notes WHERE id = ANY (:ids)")
@@ -77,14 +66,6 @@ def bind_words(ciphers: Ciphers, words: Sequence[str]) -> dict[str, list[str]]:
 def index_notes(session: Session, ciphers: Ciphers, limit: int) -> int:
     """Make notes searchable that were saved without their words, and return how many."""
     return rebuild(session, ciphers, session.execute(_LOCK_UNINDEXED, {"most": limit}).scalars().all())
-
-
-def reindex_long(session: Session, due: Due, now: datetime) -> None:
-    """Leave the next notes whose words were cut off to `index_notes`, and schedule the next batch."""
-    ids = session.execute(_NEXT, {"after": due.data.get("after", 0), "most": _SCAN_SIZE}).scalars().all()
-    if ids:
-        session.execute(_CLEAR_CUT, {"ids": ids})
-        job_scheduler.at(session, now, REINDEX_LONG, due.key, {"after": ids[-1]})
 
 
 def rehash(database: Database, ciphers: Ciphers) -> int:

@@ -9,14 +9,13 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases import personal_data_export
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import notes
-from services.cases.core.texts.note_index import REINDEX_LONG, index_notes
+from services.cases.core.texts.note_index import index_notes
 from services.cases.core.texts.tokenizer import tokenize
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
@@ -26,6 +25,7 @@ from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS
+from tests.support.servers.old_schemas import migrate_again
 
 CATALOGUE = shipped()
 DEPARTMENT = f"lists-{uuid.uuid4().hex[:8]}"
@@ -186,11 +186,9 @@ def test_the_longest_note_is_found_by_its_last_words_also_after_an_upgrade(liste
         notes.add_note(transaction(session, OFFICER, datetime.now(UTC)), number, text)
     assert [case["number"] for case in listed(q="围栏破损")] == [number]
 
-    jobs = Driver(cases_database).given(now=None, timers=((REINDEX_LONG, "on_reindex_long_notes"),))
+    jobs = Driver(cases_database)
     jobs.sql("UPDATE case_notes SET words = words[1:500] WHERE number = :number", number=number)
-    jobs.do(lambda tx: job_scheduler.at(tx.session, tx.now, REINDEX_LONG, "1.0.0", {}))
-    while jobs.pass_time():
-        pass
+    jobs.do(lambda tx: migrate_again(tx.session, "cases", "long_notes"))
     assert jobs.do(lambda tx: index_notes(tx.session, tx.ciphers, 10)) == 1
     assert [case["number"] for case in listed(q="围栏破损")] == [number]
 
