@@ -5,37 +5,29 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from datetime import datetime
-from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 import click
-from pydantic import SecretStr
 
-from chassis.config import settings
-from chassis.crypto.key_ids import ids_of
 from chassis.db.database import Database
-from chassis.domain.calendars import published
-from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.domain.name_comparison import is_same_name
 from chassis.formats.spreadsheets import table_reader
 from chassis.formats.spreadsheets.csv_writer import BYTE_ORDER_MARK, Identifier, lines
 from chassis.formats.spreadsheets.sheet_reader import TooManyRows
 from chassis.util import clock
 from cli.commands.legacy_import_report import Report
-from cli.common import key_claims
+from cli.common.cases_context import cases_transaction
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
 from cli.common.sheet_review import print_review, skip_hidden
-from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import cache as catalogue_cache
 from services.cases.catalogue.in_memory import Catalogue
-from services.cases.core.encryption import ciphers_of
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.legacy_import import column_mapping, commands, contacts, export_reader
 from services.cases.integrations.legacy_import import reimport as legacy_updates
@@ -45,7 +37,6 @@ from services.cases.integrations.legacy_import.conversion import ImportedCase
 from services.cases.integrations.legacy_import.item_matching import ItemMatcher
 from services.cases.integrations.legacy_import.legacy_case import LegacyCase
 from services.cases.integrations.legacy_import.open_case_selection import find_running
-from services.cases.rules.workflow.deadlines import Escalation, Rules
 from services.identity.core.assurance import TAKE_OVER
 from services.identity.core.identifiers.unclaimed_accounts import find_accounts
 from services.identity.core.transaction import Call
@@ -65,14 +56,6 @@ _REASONS: Final = {
 }
 _SPLIT: Final = "Export the tables in parts, each with all rows of its cases, and take over one part at a time"
 _OTHER_NAME: Final = "applyer_name: somebody with another name has this ID number here. Check both"
-
-
-class TakeOverSettings(DeadlineSettings):
-    """The settings of `cases` that determine deadlines, and its encryption key."""
-
-    cases_key: SecretStr
-    other_cases_key: SecretStr | None = None
-    answer_days: int = 10
 
 
 @click.command("take-over")
@@ -256,32 +239,3 @@ class _Run:
 
     def _transaction(self) -> AbstractContextManager[Transaction]:
         return cases_transaction(self.database, self.catalogue, self.now)
-
-
-@contextmanager
-def cases_transaction(database: Database, catalogue: Catalogue, now: datetime) -> Iterator[Transaction]:
-    """Open a transaction with which this command line calls the functions of `cases`."""
-    limits = _settings()
-    other = limits.other_cases_key
-    key = limits.cases_key.get_secret_value()
-    # in a transaction of its own, because it locks a row that all replicas update
-    key_claims.claim(database, "cases", ids_of(limits.cases_key, other))
-    with database.transaction() as session:
-        yield Transaction(
-            session=session,
-            actor=SYSTEM,
-            now=now,
-            ciphers=ciphers_of(key, other.get_secret_value() if other else None),
-            read_catalogue=lambda: catalogue,
-            calendars=published(limits.calendar_file),
-            rules=Rules(
-                limits.due_soon_days,
-                tuple(Escalation(each.days, each.role) for each in limits.escalations),
-                limits.answer_days,
-            ),
-        )
-
-
-@cache
-def _settings() -> TakeOverSettings:
-    return settings.load(TakeOverSettings)

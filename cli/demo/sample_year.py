@@ -26,8 +26,8 @@ from chassis.domain.places import Places
 from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
 from chassis.util import clock
-from cli.commands.legacy_import import cases_transaction
 from cli.common import key_claims
+from cli.common.cases_context import cases_transaction
 from cli.common.i18n import current_language
 from cli.common.identity_context import call_directly, explaining_key_errors, identity_call, vault
 from cli.common.key_claims import open_file_store

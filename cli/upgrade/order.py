@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from cli.upgrade.companies import AnnounceCompanies, RecordCreditCodes
 from cli.upgrade.conversion import Conversion
 from cli.upgrade.encrypt_forms import EncryptForms
 from cli.upgrade.encrypt_ratings import EncryptRatings, MoveRatingsToOwnKey
@@ -15,4 +16,6 @@ CONVERSIONS: Final[list[type[Conversion]]] = [
     EncryptTexts,
     MoveRatingsToOwnKey,
     EncryptRatings,
+    AnnounceCompanies,
+    RecordCreditCodes,
 ]

@@ -31,7 +31,7 @@ from chassis.broker_definitions import password_name
 from chassis.config.settings import load
 from chassis.diagnostics import process_status
 from chassis.observability.tracing_settings import TracingSettings
-from cli.commands.legacy_import import TakeOverSettings
+from cli.common.cases_context import CaseworkSettings
 from cli.common.settings_and_databases import OperatorSettings
 from cli.local import broker
 from cli.local.console import Failure
@@ -233,7 +233,7 @@ def test_compose_mounts_own_files_for_every_process_with_a_setting_that_names_on
 
 @pytest.mark.parametrize(
     "settings",
-    [OperatorSettings, RegistrySettings, TakeOverSettings, FileSettings],
+    [OperatorSettings, RegistrySettings, CaseworkSettings, FileSettings],
     ids=lambda settings: settings.__name__,
 )
 def test_compose_passes_every_setting_that_the_command_line_reads(settings: type[BaseSettings]) -> None:

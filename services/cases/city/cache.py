@@ -11,6 +11,7 @@ from datetime import date
 
 from chassis.db.database import Database, Session
 from chassis.domain import service_referrals, shared_option_lists
+from chassis.domain.place_settings import PlaceSettings
 from chassis.util import clock
 from onehall.contracts.city import City
 from onehall.contracts.successors import Successors
@@ -47,7 +48,7 @@ class LiveCity:
         """Raise `ServiceUnavailable` only if nothing was loaded yet."""
         return self._loaded or self.refresh(database, settings)
 
-    def within(self, session: Session, settings: CasesSettings) -> Loaded:
+    def within(self, session: Session, settings: PlaceSettings) -> Loaded:
         """Like `current`, for a caller that holds a connection: waiting for a second one could exhaust the pool."""
         return self._loaded or _loaded(0, store.load_newest(session), handovers.load(session).successors, settings)
 
@@ -86,7 +87,7 @@ def _add_demo(session: Session) -> store.Version:
     return store.load_newest(session)
 
 
-def _loaded(revision: int, version: store.Version, successors: Successors, settings: CasesSettings) -> Loaded:
+def _loaded(revision: int, version: store.Version, successors: Successors, settings: PlaceSettings) -> Loaded:
     shown = directory.for_readers(directory.entered(version, settings.places_file))
     shared_option_lists.use_regions(shown["regions"])
     return Loaded(

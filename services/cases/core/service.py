@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain import staff_posts
@@ -16,7 +15,7 @@ from services.cases.core.external_references.commands import add_reference
 from services.cases.core.handling import assignable_officers, staff_departure, ward_holds
 from services.cases.core.holdings.service import HoldingEntrypoints
 from services.cases.core.key_entrypoints import KeyEntrypoints
-from services.cases.core.parties import company_copies, stated_company
+from services.cases.core.parties import company_copies
 
 
 class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoints):
@@ -47,9 +46,3 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
     def on_company_changed(self, session: Session, envelope: Envelope) -> None:
         assert isinstance(envelope.data, CompanyChanged)  # noqa: S101 - on_event hands out by type
         company_copies.save_announced(session, envelope.data)
-
-    @on_due(feature_gates.FINISHED)
-    def on_upgrade_finished(self, session: Session, due: Due) -> None:
-        # only the cases of releases up to 0.8 need this job
-        if feature_gates.is_first_since(session, "0.9", due.key):
-            stated_company.backfill(self.within(session), due)

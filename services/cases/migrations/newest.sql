@@ -1774,7 +1774,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0175');
+INSERT INTO alembic_version VALUES ('0176');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -916,7 +916,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0068');
+INSERT INTO alembic_version VALUES ('0069');
 
 INSERT INTO history VALUES (0);
 

@@ -72,7 +72,7 @@ class Subject:
         """Return the name for titles. A company's own case has its name, because the member who filed may have left."""
         person = self.person
         if is_company(applicant) and not self.is_for_other and person == self.form_applicant:
-            # the event that brings the company's copy may not have arrived yet
+            # the company's copy comes by an event, which may still be on its way
             company = company or self._find_answer(facts.COMPANY_NAME)
             if company:
                 return company

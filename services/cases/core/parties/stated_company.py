@@ -8,23 +8,17 @@ from __future__ import annotations
 import uuid
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any
 
-from chassis.db import feature_gates, job_scheduler
-from chassis.db.job_scheduler import Due
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM, is_company
 from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.events import CompanyStated
 from services.cases.catalogue.applicant_facts import CREDIT_CODE, find_answer
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core import store as cases
-from services.cases.core.forms import loader as form_loader
 from services.cases.core.parties import store
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
-
-BATCH_SIZE: Final = 200
 
 
 def find_code(item: ServiceItem, answers: Mapping[str, Any]) -> str | None:
@@ -52,16 +46,3 @@ def follow_correction(tx: Transaction, case: Case, before: Mapping[str, Any], an
     code = find_code(item, answers)
     if code != find_code(item, before):
         record(tx, case, code)
-
-
-def backfill(tx: Transaction, due: Due) -> None:
-    """Record the codes in a batch of the open cases that release 0.5 has stored, and schedule the next batch."""
-    rows = store.list_open_of_persons(tx.session, due.data.get("after", ""), BATCH_SIZE)
-    for row in rows:
-        item = tx.item(row.item, row.item_version)
-        answers = form_loader.read_or_none(tx.ciphers.forms, row.form)
-        if answers and find_code(item, answers) and (case := cases.lock_case(tx.session, row.number)):
-            # the form may have been corrected while we waited for the lock
-            record(tx, case, find_code(item, cases.load_form(tx, case.number)), notify=False)
-    if rows:
-        job_scheduler.at(tx.session, tx.now, feature_gates.FINISHED, due.key, {"after": rows[-1].number})

@@ -4,16 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import asdict, fields
-from typing import Any, Final
+from typing import Final
 
-from sqlalchemy import Row, text
+from sqlalchemy import text
 
 from chassis.db.database import Session
 from onehall.contracts.actors import COMPANY_PREFIX
-from services.cases.core.forms import loader as form_loader
 from services.cases.rules.company import Company
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import OPEN
 
 _COLUMNS: Final = ", ".join(field.name for field in fields(Company))
 _LOAD: Final = text(f"SELECT {_COLUMNS} FROM companies WHERE account = :account")  # noqa: S608
@@ -45,10 +43,6 @@ _STATE: Final = text(
     UPDATE cases SET stated_code = :code, stated_company = :account WHERE number = :number
     RETURNING NOT EXISTS (SELECT FROM cases AS part WHERE part.stated_code = :code AND part.joint = cases.joint)
     """
-)
-_OPEN_OF_PERSONS: Final = text(
-    f"SELECT number, item, item_version, {form_loader.of_case()} AS form FROM cases WHERE number > :after"  # noqa: S608
-    " AND status = ANY (:open) AND NOT starts_with(applicant, :prefix) ORDER BY number LIMIT :most"
 )
 
 
@@ -92,8 +86,3 @@ def link_cases(session: Session, company: Company) -> None:
 def save_stated(session: Session, number: str, code: str | None, account: str | None) -> bool:
     """Return whether the code is new to the filing. Another part of the bundle may have it already."""
     return bool(session.execute(_STATE, {"number": number, "code": code, "account": account}).scalar_one())
-
-
-def list_open_of_persons(session: Session, after: str, limit: int) -> list[Row[Any]]:
-    values = {"after": after, "open": list(OPEN), "prefix": COMPANY_PREFIX, "most": limit}
-    return list(session.execute(_OPEN_OF_PERSONS, values))

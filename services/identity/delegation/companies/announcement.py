@@ -4,17 +4,12 @@ from __future__ import annotations
 
 import uuid
 from datetime import datetime
-from typing import Final
 
-from chassis.db import feature_gates, job_scheduler
 from chassis.db.database import Session
-from chassis.db.job_scheduler import Due
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.events import CompanyChanged
 from services.identity.delegation.companies import store
-
-BATCH_SIZE: Final = 100
 
 
 def announce(session: Session, company: str, now: datetime) -> None:
@@ -32,14 +27,3 @@ def announce(session: Session, company: str, now: datetime) -> None:
         members=" ".join(members) or "-",
     )
     outbox.add(session, event, sequence=1, actor=SYSTEM)
-
-
-def announce_existing(session: Session, due: Due, now: datetime) -> None:
-    """Publish a batch of the companies that release 0.5 has stored, and schedule the next batch."""
-    companies = store.list_unannounced(session, due.data.get("after", ""), BATCH_SIZE)
-    # others who lock several companies do so in this order, too
-    for company in sorted(companies):
-        store.lock(session, company)
-        announce(session, company, now)
-    if companies:
-        job_scheduler.at(session, now, feature_gates.FINISHED, due.key, {"after": companies[-1]})

@@ -2,16 +2,10 @@
 
 from __future__ import annotations
 
-from chassis.db import feature_gates
-from chassis.db.database import Session
-from chassis.db.job_scheduler import Due
 from chassis.domain.responses.companies import Memberships
 from chassis.runtime.rpc import rpc
-from chassis.runtime.timer import on_due
-from chassis.util import clock
 from services.identity.core.base import IdentityBase, rpc_in_transaction
 from services.identity.delegation.companies import members, postal_address, queries, representatives
-from services.identity.delegation.companies.announcement import announce_existing
 
 
 class CompanyEntrypoints(IdentityBase):
@@ -30,7 +24,3 @@ class CompanyEntrypoints(IdentityBase):
     review_members = rpc_in_transaction(members.review)
     get_company_postal_address = rpc_in_transaction(postal_address.get_address)
     set_company_postal_address = rpc_in_transaction(postal_address.set_address)
-
-    @on_due(feature_gates.FINISHED)
-    def on_upgrade_finished(self, session: Session, due: Due) -> None:
-        announce_existing(session, due, clock.now())

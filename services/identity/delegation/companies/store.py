@@ -75,11 +75,6 @@ def next_version(session: Session, company: str) -> int:
     return int(session.execute(counted.returning(_COMPANY.version)).scalar_one())
 
 
-def list_unannounced(session: Session, after: str, limit: int) -> list[str]:
-    found = select(_COMPANY.subject).where(_COMPANY.subject > after, _COMPANY.version == 0)
-    return list(session.execute(found.order_by(_COMPANY.subject).limit(limit)).scalars())
-
-
 def get_facts(session: Session, company: str) -> CompanyFacts:
     return get_verified_facts(session, company)[0]
 

@@ -7,8 +7,7 @@ from functools import partial
 
 import pytest
 
-from chassis.db import feature_gates, job_scheduler
-from chassis.util import clock
+from cli.upgrade import companies
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.events import CompanyChanged
@@ -18,7 +17,7 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.core.beneficiary_name import list_masked_names
 from services.cases.core.handling import notes
-from services.cases.core.parties import company_copies, stated_company
+from services.cases.core.parties import company_copies
 from services.cases.core.store import load_case
 from services.cases.diagnostics import wrongly_issued_results
 from services.cases.documents.applicant_identity import applicant_label
@@ -28,7 +27,8 @@ from services.cases.documents.verification import verify
 from services.cases.lists.person_search import list_cases_of
 from tests.support.cases.driver import Driver
 from tests.support.cases.staff_actions import act_as_staff
-from tests.support.cases.transactions import opened, transaction
+from tests.support.cases.transactions import opened
+from tests.support.conversions import convert_all
 from tests.support.diagnostics import find_in
 from tests.support.factories.companies import new_credit_code
 from tests.support.factories.encryption_keys import CIPHERS
@@ -326,20 +326,13 @@ def test_a_company_that_gets_its_account_later_is_linked(hall):
         hall.do(case_file.get_case, number, actor=replace(OFFICER, represents=(hall.member.subject,)))
 
 
-def test_the_end_of_the_upgrade_finds_the_codes_of_open_cases(hall, monkeypatch):
-    monkeypatch.setattr(stated_company, "BATCH_SIZE", 1)
+def test_the_upgrade_finds_the_codes_of_open_cases(hall, monkeypatch):
+    monkeypatch.setattr(companies, "BATCH_SIZE", 1)
     earlier, closed, first, second = (hall.file("asking", PERSON) for _ in range(4))
     hall.approve(closed)
     hall.sql("UPDATE cases SET stated_code = NULL WHERE stated_code = :code RETURNING 1", code=hall.code)
     hall.announce()
-    with hall.database.transaction() as session:
-        job_scheduler.at(session, clock.now(), feature_gates.FINISHED, "0.6.0", {"after": earlier})
-
-    def backfill(session, due):
-        stated_company.backfill(transaction(session, now=clock.now(), catalogue=CATALOGUE), due)
-
-    while job_scheduler.run_due(hall.database, "cases", feature_gates.FINISHED, backfill, clock.now()):
-        pass
+    convert_all(companies.RecordCreditCodes.convert, lambda: opened(hall.database, catalogue=CATALOGUE), earlier)
     assert (hall.find(hall.member.subject), hall.notices()) == ([second, first], [])
 
 

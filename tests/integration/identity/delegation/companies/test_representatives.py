@@ -6,10 +6,10 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of, end_of
 from cli.local.fakes import population_registry as fake
 from cli.local.fakes.company_registry import CLIENT_SECRET, PATH, Entry
+from cli.upgrade.companies import AnnounceCompanies
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import (
     InvalidInput,
@@ -18,12 +18,12 @@ from onehall.contracts.errors import (
     StepUpRequired,
     TooManyAttempts,
 )
-from onehall.contracts.release import VERSION
-from services.identity.delegation.companies import announcement, members, representatives
+from services.identity.delegation.companies import members, representatives
 from services.identity.notices.population_registry_lookup import check_person
 from services.identity.people.persons import company_registry_checks
 from services.identity.people.persons.company_registry_client import company_registry
 from services.identity.people.persons.encrypted_registry_requests import RegistryAccess
+from tests.support.conversions import convert_all
 from tests.support.factories.companies import new_credit_code
 from tests.support.identity.companies import ADDRESS, NAME, changes_of, confirm, new_owner, new_person, run
 from tests.support.identity.oauth_driver import race
@@ -196,7 +196,7 @@ def test_an_outdated_register_does_not_undo_what_clerks_confirmed_for_30_days(dr
     assert not buyer.memberships()
 
 
-def test_an_old_company_is_announced_after_the_upgrade_and_then_with_each_change(driver, register, code, monkeypatch):
+def test_an_old_company_is_announced_by_the_upgrade_and_then_with_each_change(driver, register, code, monkeypatch):
     owner = new_person(driver, level=3)
     entry = enter(register, code, owner)
     with monkeypatch.context() as patch:
@@ -204,8 +204,7 @@ def test_an_old_company_is_announced_after_the_upgrade_and_then_with_each_change
         patch.setattr(members, "announce", lambda *_: None)
         claim(register, code, owner)
         handler = owner.add()
-    with driver.database.transaction() as session:
-        announcement.announce_existing(session, Due(VERSION, driver.now, {}), driver.now)
+    convert_all(AnnounceCompanies(driver.database).convert_batch, driver.database.transaction)
     owner.do(members.end, handler.id)
     pass_night(driver, register)
     entry.name = "翠竹餐饮有限公司"
