@@ -9,6 +9,7 @@ from cli.upgrade.conversion import Conversion
 from cli.upgrade.encrypt_forms import EncryptForms
 from cli.upgrade.encrypt_ratings import EncryptRatings, MoveRatingsToOwnKey
 from cli.upgrade.encrypt_texts import EncryptTexts
+from cli.upgrade.outdated_evidence import RecheckEvidence
 
 # Those that encrypt come first, because the others use the services' code, which reads only encrypted rows.
 CONVERSIONS: Final[list[type[Conversion]]] = [
@@ -18,4 +19,5 @@ CONVERSIONS: Final[list[type[Conversion]]] = [
     EncryptRatings,
     AnnounceCompanies,
     RecordCreditCodes,
+    RecheckEvidence,
 ]

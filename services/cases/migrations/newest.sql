@@ -127,15 +127,6 @@ CREATE FUNCTION notify_outbox() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify('outbox', ''); RETURN NULL; END $$;
 
-CREATE FUNCTION recheck_evidence() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$ BEGIN
-            INSERT INTO evidence_to_recheck (number)
-            SELECT NEW.number WHERE EXISTS (SELECT FROM evidence WHERE number = NEW.number AND content IS NOT NULL)
-            ON CONFLICT (number) DO UPDATE SET doubted_at = NULL, sequence = NULL;
-            RETURN NULL;
-        END $$;
-
 CREATE FUNCTION record_case_file_change() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -1774,7 +1765,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0176');
+INSERT INTO alembic_version VALUES ('0177');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2577,8 +2568,6 @@ CREATE TRIGGER note_agent AFTER INSERT ON case_history FOR EACH ROW WHEN ((new.a
 CREATE TRIGGER note_handovers AFTER INSERT ON successors FOR EACH STATEMENT EXECUTE FUNCTION note_handovers();
 
 CREATE TRIGGER outbox_inserted AFTER INSERT ON outbox FOR EACH STATEMENT EXECUTE FUNCTION notify_outbox();
-
-CREATE TRIGGER recheck_evidence AFTER UPDATE OF form, form_revision ON cases FOR EACH ROW WHEN ((((new.form IS NOT NULL) AND (old.form IS DISTINCT FROM new.form)) OR (old.form_revision <> new.form_revision))) EXECUTE FUNCTION recheck_evidence();
 
 CREATE TRIGGER reindex_holder AFTER UPDATE OF form, form_revision ON cases FOR EACH ROW WHEN ((((new.form IS NOT NULL) AND (old.form IS DISTINCT FROM new.form)) OR (old.form_revision <> new.form_revision))) EXECUTE FUNCTION reindex_holder();
 

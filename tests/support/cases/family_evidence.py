@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from functools import partial
 
+from sqlalchemy import text
+
+from cli.upgrade.outdated_evidence import RecheckEvidence
 from onehall.contracts.actors import Actor
 from services.cases.core import store as cases
-from services.cases.documents.evidence import applicant_decisions, consent, corrected_form_recheck
+from services.cases.documents.evidence import applicant_decisions, consent
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import queries as evidence_queries
 from tests.support.cases.asked_approval import EVERYTHING
@@ -20,6 +23,7 @@ from tests.support.cases.shared_evidence import (
     Birth,
 )
 from tests.support.cases.transactions import ID_NUMBER, opened, transaction
+from tests.support.conversions import convert_all
 
 ELDER, YOUNGER = "Z510000001", "Z510000002"
 BROTHER = CERTIFICATE_FIELDS | {"certificate_number": ELDER, "child_name": "陈平平", "child_birth_date": "2022-01-05"}
@@ -92,5 +96,8 @@ class Family(Birth):
     def pass_clock(self, at):
         self.given(timers=Driver.timers).pass_time(at)
 
-    def recheck(self):
-        corrected_form_recheck.recheck(partial(opened, self.database, now=NOW, catalogue=CATALOGUE))
+    def recheck(self, number):
+        """Upgrade a case that the migration has listed, because its form was corrected."""
+        with self.database.transaction() as session:
+            session.execute(text("INSERT INTO evidence_to_recheck (number) VALUES (:number)"), {"number": number})
+        convert_all(RecheckEvidence.convert, partial(opened, self.database, now=NOW, catalogue=CATALOGUE))

@@ -31,7 +31,6 @@ from services.cases.core.holdings.erasure import reindex_erased
 from services.cases.core.transaction import Transaction
 from services.cases.documents.confirmations import store as confirmations
 from services.cases.documents.confirmations.record import hash_answers
-from services.cases.documents.evidence import corrected_form_recheck
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.notices import erasure as notices
 from services.cases.documents.results import erasure as result_erasure
@@ -110,8 +109,7 @@ def _erase_answer(tx: Transaction, case: Case, value: Value) -> None:
         erased = forms._replace(before=erase_value(forms.before, value), after=erase_value(forms.after, value))
         form_versions.rewrite(tx.session, tx.ciphers.form_versions, row_id, erased)
     for form in cases.load_readable_forms(tx, [case.number]).values():
-        with corrected_form_recheck.suppressed(tx.session, case.number):
-            cases.save_form(tx, case.number, erase_value(form, value))
+        cases.save_form(tx, case.number, erase_value(form, value))
     _erase_derived(tx, case, value.text)
 
 

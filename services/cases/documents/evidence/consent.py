@@ -54,7 +54,7 @@ def consent(tx: Transaction, number: str, document: object, choice: str | None =
     found = {each.document: (each, content) for each, content in there}
     evidence, content = found.get(source.document) or (new_of(case, source), Content())
     if invalidation_on_form_change.is_outdated(source, form, content):
-        # a release up to 0.3 has corrected the form, and the recheck has not reached the case yet
+        # a decided case keeps the evidence that its decision rests on, and may have been reopened since
         evidence = invalidation_on_form_change.end(tx, case, evidence)
     if evidence.status in domain.FETCHED:
         return {"id": evidence.id, "status": evidence.status}

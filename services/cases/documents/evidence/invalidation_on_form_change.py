@@ -58,7 +58,7 @@ def is_outdated(source: Source | None, form: Mapping[str, Any], content: Content
 
 
 def require_fitting(act: str, source: Source | None, form: Mapping[str, Any], content: Content) -> None:
-    """Raise `ActionNotAllowed` for evidence that a release up to 0.3 has kept although the form was corrected."""
+    """Raise `ActionNotAllowed` for evidence that was found by other answers, which a reopened case may have."""
     if is_outdated(source, form, content):
         raise ActionNotAllowed(act, "changed")
 

@@ -87,7 +87,7 @@ def evidence_of(
     there = {
         each.document: (each, content)
         for each, content in store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
-        # releases up to 0.3 may have kept somebody else's document when the form was corrected
+        # a reopened case may still have somebody else's document, on which its decision rested
         if not (is_open and invalidation_on_form_change.is_outdated(sources.get(each.document), form, content))
     }
     reasons = (

@@ -26,7 +26,6 @@ from services.cases.documents.evidence import commands as evidence_commands
 from services.cases.documents.evidence import queries as evidence_queries
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.bus_encryption_keys import AnswerKeys
-from services.cases.documents.evidence.corrected_form_recheck import recheck
 from services.cases.documents.evidence.requests_without_agreement import release_uncovered
 from services.cases.documents.evidence.source_requests_and_history import LEFT, LIMIT
 
@@ -110,12 +109,6 @@ class EvidenceEntrypoints(CasesBase):
         """Release requests that no agreement covers any more. Every replica does this, and finds only what the others
         have left."""
         release_uncovered(self.transaction)
-
-    @timer(interval=10)
-    def recheck_evidence(self) -> None:
-        """End evidence that belongs to previous answers. Every replica does this, and finds only what the others have
-        left."""
-        recheck(self.transaction)
 
     @timer(interval=60)
     def measure_evidence(self) -> None:

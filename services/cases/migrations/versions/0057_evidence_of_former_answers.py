@@ -1,7 +1,7 @@
 """End evidence when the answers change by which it was found, and find what earlier corrections have left.
 
-What evidence was found by is sealed, so the service reads it
-(`services.cases.documents.evidence.corrected_form_recheck`). Replicas of the former release keep such evidence when
+What evidence was found by is sealed, so a conversion reads it
+(`cli.upgrade.outdated_evidence`). Replicas of the former release keep such evidence when
 they correct a form, so a trigger notes these cases, too.
 """
 

@@ -14,6 +14,7 @@ down_revision = "0175"
 def upgrade() -> None:
     op.execute("DELETE FROM schedule WHERE name = 'upgrade-finished'")
     request_conversions(op, "record-credit-codes")
+    request_conversions(op, "recheck-evidence")
 
 
 def downgrade() -> None:

@@ -287,7 +287,7 @@ def test_stale_evidence_left_by_a_previous_release_is_hidden_and_discarded(famil
         cases.save_form(transaction(session), number, family.form() | {"birth_certificate_number": YOUNGER})
     for reader in (family.citizen, OFFICERS[REGISTRATION]):
         assert (family.document(reader)["status"], family.document(reader)["fields"]) == ("wanted", {})
-    family.recheck()
+    family.recheck(number)
     with family.database.transaction() as session:
         query = text("SELECT status, content FROM evidence WHERE number = :number")
         assert session.execute(query, {"number": number}).one() == ("wanted", None)
@@ -316,7 +316,7 @@ def test_a_decision_based_on_stale_evidence_is_listed_until_an_officer_reviews_i
     family.act_on("approve", OFFICERS[REGISTRATION])
     with family.database.transaction() as session:
         cases.save_form(transaction(session), number, family.form() | {"birth_certificate_number": YOUNGER})
-    family.recheck()
+    family.recheck(number)
     assert number in doubted(family)
     assert family.document(OFFICERS[REGISTRATION])["fields"] == BROTHER, "the officer sees what the decision rests on"
     with family.database.transaction() as session:
