@@ -6,6 +6,7 @@ from typing import Final
 
 from cli.upgrade.companies import AnnounceCompanies, RecordCreditCodes
 from cli.upgrade.conversion import Conversion
+from cli.upgrade.deadlines import RecountDeadlines
 from cli.upgrade.encrypt_forms import EncryptForms
 from cli.upgrade.encrypt_ratings import EncryptRatings, MoveRatingsToOwnKey
 from cli.upgrade.encrypt_texts import EncryptTexts
@@ -20,4 +21,5 @@ CONVERSIONS: Final[list[type[Conversion]]] = [
     AnnounceCompanies,
     RecordCreditCodes,
     RecheckEvidence,
+    RecountDeadlines,
 ]

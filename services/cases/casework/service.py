@@ -135,10 +135,6 @@ class CaseworkEntrypoints(
             consultations.follow(tx, ended)
             contact_commands.follow_clock(tx, ended)
 
-    @on_due(deadline_timers.RECOUNT)
-    def on_recount(self, session: Session, due: Due) -> None:
-        deadline_timers.recount_from_history(self.within(session), due)
-
     @on_event("rating.given", "rating.changed")
     def on_rating_given(self, session: Session, envelope: Envelope) -> None:
         rating_event_handler.handle_rating(self.within(session), envelope)

@@ -17,14 +17,9 @@ from services.cases.core.locking_and_history import lock_for_actor, lock_or_resc
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import automatic_changes, deadlines
 from services.cases.rules.workflow.case import Case, Change
-from services.cases.rules.workflow.deadline_replay import recount
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
-from services.cases.rules.workflow.states import OPEN
 
 CLOCK: Final = "case-clock"
-RECOUNT: Final = "case-recount"
-"""The name of scheduled events for cases whose deadlines releases up to 0.3 have calculated. Migration 0056 schedules
-them."""
 _SINCE: Final = "since"
 
 
@@ -106,19 +101,6 @@ def follow_region(tx: Transaction, change: Change) -> Change:
     if moved.case != case:
         store.save_change(tx, moved)
     return replace(change, case=moved.case)
-
-
-def recount_from_history(tx: Transaction, due: Due) -> None:
-    """Recalculate the deadlines of an open case from its history, because a release up to 0.3 has calculated them."""
-    case = lock_or_reschedule(tx, due.key, RECOUNT, due)
-    if case is None or case.status not in OPEN:
-        return
-    history = [(entry.event, entry.at) for entry in store.load_history(tx, case.number)]
-    procedure, calendar = tx.item(case.item, case.item_version).procedure, tx.calendars.of(case.region)
-    change = recount(case, history, tx.now, procedure=procedure, calendar=calendar, rules=tx.rules)
-    if change.case != case:
-        store.save_change(tx, change)
-    schedule_next(tx, change.case)
 
 
 def _follow_calendar(tx: Transaction, case: Case) -> Case:

@@ -1,4 +1,4 @@
-"""Schedule the cases whose limits must be counted again (`services.cases.rules.workflow.deadline_replay`).
+"""Schedule the cases whose limits must be counted again (`cli.upgrade.deadline_replay`).
 
 The former release counted time in which the applicant was awaited, and could leave less than one whole working day.
 """

@@ -15,6 +15,7 @@ def upgrade() -> None:
     op.execute("DELETE FROM schedule WHERE name = 'upgrade-finished'")
     request_conversions(op, "record-credit-codes")
     request_conversions(op, "recheck-evidence")
+    request_conversions(op, "recount-deadlines")
 
 
 def downgrade() -> None:

@@ -8,12 +8,13 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
+from cli.upgrade.deadlines import recount_from_history
 from onehall.contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
 from services.cases.casework import case_actions, one_step_decision
 from services.cases.casework.progress import queries as progress
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.core.handling import applicant_step_reminders, deadline_timers
+from services.cases.core.handling import applicant_step_reminders
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.lists import worklist
@@ -100,7 +101,7 @@ def test_a_confirmation_counts_once_and_ends_the_notices(office):
 
 
 def test_the_recount_for_earlier_releases_leaves_the_clock_stopped(office):
-    office.do(deadline_timers.recount_from_history, Due(office.number, NOW, {}), actor=SYSTEM)
+    office.do(recount_from_history, office.number, actor=SYSTEM)
     assert office.case()["case"]["due"]["state"] == "stopped"
 
 

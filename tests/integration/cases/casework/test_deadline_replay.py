@@ -1,5 +1,4 @@
-"""Deadlines that the previous release has calculated are recalculated: those that were stored before the upgrade, and
-those that replicas of that release save during it."""
+"""The upgrade recalculates the deadlines that release 0.3 has calculated."""
 
 import uuid
 from dataclasses import replace
@@ -11,12 +10,11 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from sqlalchemy import text
 
-from chassis.db import job_scheduler
-from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
+from cli.upgrade.deadlines import RecountDeadlines
 from onehall.contracts.actors import Actor
-from services.cases.core.handling import deadline_timers
 from tests.support.cases.driver import CLERK, OFFICER, Driver
-from tests.support.cases.transactions import transaction
+from tests.support.cases.transactions import opened
+from tests.support.conversions import convert_all
 from tests.support.servers.old_schemas import stored_before
 
 CITIZEN = Actor(subject=str(uuid.uuid4()), client="web")
@@ -41,15 +39,9 @@ class OldCases(Driver):
             session.execute(text(f"UPDATE cases SET {assignments} WHERE number = :number"), fields | {"number": number})  # noqa: S608
 
     def recount(self, now):
-        """Do what is scheduled, and return the numbers of the cases that were counted again."""
-        done = set()
-
-        def count(session, due):
-            deadline_timers.recount_from_history(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE), due)
-            done.add(due.key)
-
-        job_scheduler.run_due(self.database, "cases", deadline_timers.RECOUNT, count, datetime.now(UTC))
-        return done
+        """Return how many cases the conversion has counted again."""
+        batches = convert_all(RecountDeadlines.convert, lambda: opened(self.database, now=now))
+        return sum(batch.converted for batch in batches)
 
     def due(self, number):
         due = self.call("get_case", number)["due"]
@@ -95,7 +87,8 @@ def test_stored_deadlines_are_recalculated_and_none_gets_shorter(new_database):
     corrected, provisional, untouched = office.corrected_in_the_evening(), office.without_photo(), office.file()
     before = office.due(untouched)
     migrate_again(new_database)
-    assert office.recount(at(6)) == {corrected, provisional}
+    assert office.recount(at(6)) == 2
+    assert office.recount(at(6)) == 0
     assert office.due(corrected) == ("running", "2026-03-06")
     assert office.due(provisional) == ("stopped", None)
     assert office.due(untouched) == before

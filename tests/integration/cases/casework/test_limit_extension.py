@@ -8,11 +8,11 @@ import pytest
 from pypdf import PdfReader
 
 from chassis.domain.working_days import WEEKDAYS, Weekdays
+from cli.upgrade.deadline_replay import recount
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from services.cases.core import store
 from services.cases.rules.workflow import automatic_changes, deadlines
-from services.cases.rules.workflow.deadline_replay import recount
 from tests.support.cases.result_drafts import CHINESE, SUPERVISOR, Office, service
 from tests.support.gateway.channels import session_of
 

@@ -14,12 +14,12 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
+from cli.upgrade.deadline_replay import recount
 from onehall.contracts.actors import Actor
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.workflow import actions, automatic_changes, deadlines
 from services.cases.rules.workflow.action_context import Details, Missing
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.deadline_replay import recount
 from services.cases.rules.workflow.procedure import Procedure
 
 CHINA = timezone(timedelta(hours=8))

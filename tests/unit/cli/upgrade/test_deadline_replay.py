@@ -4,10 +4,10 @@ from dataclasses import replace
 from datetime import UTC, date, datetime
 
 from chassis.domain.working_days import WEEKDAYS
+from cli.upgrade.deadline_replay import recount
 from services.cases.rules.workflow import automatic_changes, deadlines
 from services.cases.rules.workflow.actions import begun
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.deadline_replay import recount
 from services.cases.rules.workflow.procedure import WORKING, Procedure
 
 PROCEDURE = Procedure.of({"department": "roads", "promised_days": 3, "statutory_days": 20, "day_unit": WORKING})
