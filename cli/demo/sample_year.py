@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
+from dataclasses import replace
 from datetime import date
 from functools import cache
 from itertools import cycle
@@ -27,7 +28,7 @@ from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
 from chassis.util import clock
 from cli.common import key_claims
-from cli.common.cases_context import cases_transaction
+from cli.common.cases_context import cases_transaction, load_places
 from cli.common.i18n import current_language
 from cli.common.identity_context import call_directly, explaining_key_errors, identity_call, vault
 from cli.common.key_claims import open_file_store
@@ -44,6 +45,7 @@ from cli.demo.retries import retry, wait_for
 from cli.demo.sample_applications import Person
 from cli.demo.sample_cases import Casework, Staff
 from cli.demo.sample_stories import MONTHS, Year
+from cli.upgrade.issuer_names import save_issuer_names
 from gateway.printing.fonts import wait_for_fonts
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.id_numbers import with_check_digit
@@ -84,7 +86,7 @@ _IS_COUNTED: Final = text(
 _LOCK: Final = text("SELECT pg_try_advisory_xact_lock(hashtextextended('demo year', 0))")
 _FIRST_FILED: Final = text("SELECT min(submitted_at) FROM cases WHERE applicant = ANY (:accounts)")
 _HAS_OTHER_CASES: Final = text("SELECT EXISTS (SELECT FROM cases WHERE applicant <> ALL (:accounts))")
-_FORGET_ISSUERS: Final = text("UPDATE results SET issuer_name = NULL WHERE holder = ANY (:accounts)")
+_RESULTS: Final = text("SELECT CAST(id AS text) FROM results WHERE holder = ANY (:accounts)")
 _HAVE_WRITTEN: Final = text("SELECT EXISTS (SELECT FROM matters WHERE kind = 'message' AND asker = ANY (:accounts))")
 
 
@@ -212,8 +214,9 @@ def _invent_cases(people: list[Person], staff: Staff) -> date:
             today = day_of(tx.now)
             last = event_history.after(today.replace(day=1), -1)
             Year(Casework(tx, people, staff, store.write), today).play()
-            # this process has no directory, so `cases` names the authorities of these results (`issuer_backfill`)
-            tx.session.execute(_FORGET_ISSUERS, {"accounts": [person.account for person in people]})
+            # the year is played without the directory, which has the names of the authorities
+            results = tx.session.execute(_RESULTS, {"accounts": [person.account for person in people]}).scalars().all()
+            save_issuer_names(replace(tx, places=load_places(tx.session)), results)
     return last
 
 

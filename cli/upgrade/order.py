@@ -10,6 +10,7 @@ from cli.upgrade.deadlines import RecountDeadlines
 from cli.upgrade.encrypt_forms import EncryptForms
 from cli.upgrade.encrypt_ratings import EncryptRatings, MoveRatingsToOwnKey
 from cli.upgrade.encrypt_texts import EncryptTexts
+from cli.upgrade.issuer_names import NameIssuers
 from cli.upgrade.outdated_evidence import RecheckEvidence
 
 # Those that encrypt come first, because the others use the services' code, which reads only encrypted rows.
@@ -22,4 +23,5 @@ CONVERSIONS: Final[list[type[Conversion]]] = [
     RecordCreditCodes,
     RecheckEvidence,
     RecountDeadlines,
+    NameIssuers,
 ]

@@ -148,8 +148,7 @@ class Result:
     ended_at: datetime | None = None
     end_reason: str | None = None
     issuer_name: Mapping[str, str] | None = field(default=None, compare=False)
-    """The name that the authority had when it issued the result. It is empty if only its code was known, and None in a
-    result of releases up to 0.4 until the backfill has saved it."""
+    """The name that the authority had when it issued the result. It is empty if only its code was known."""
     file_sha256: str | None = None
     """The digest of the file that the office has issued with an approval."""
     company: HoldingCompany | None = field(default=None, compare=False)

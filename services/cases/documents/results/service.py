@@ -11,7 +11,6 @@ from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.documents.results import (
     backfill,
     commands,
-    issuer_backfill,
     newer_certificate,
     official_seals,
     photos,
@@ -52,7 +51,7 @@ class ResultEntrypoints(CasesBase):
     @timer(interval=10)
     def read_older_results(self) -> bool:
         """Read the results that releases up to 0.4 have stored."""
-        return backfill.backfill_older(self.transaction) | issuer_backfill.name_older(self.transaction)
+        return backfill.backfill_older(self.transaction)
 
     @timer(interval=300, wakes_on="catalogue_revision")
     def check_unique_fields(self) -> bool:

@@ -16,6 +16,7 @@ def upgrade() -> None:
     request_conversions(op, "record-credit-codes")
     request_conversions(op, "recheck-evidence")
     request_conversions(op, "recount-deadlines")
+    request_conversions(op, "name-issuers")
 
 
 def downgrade() -> None:

@@ -11,13 +11,14 @@ import pytest
 from sqlalchemy import Engine, event, text
 
 from chassis.util import request_context
+from cli.upgrade.issuer_names import NameIssuers
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.cases.casework import case_file
 from services.cases.casework.progress import rateable_encounters
 from services.cases.core.store import load_history
 from services.cases.documents.results import commands as result_commands
-from services.cases.documents.results import domain, issuer_backfill, queries
+from services.cases.documents.results import domain, queries
 from services.cases.documents.results.rate_limits import VERIFY_IP
 from tests.support.cases.driver import CLERK, NOW, OFFICER, SUPERVISOR
 from tests.support.cases.places import read_places
@@ -319,7 +320,7 @@ def test_a_result_keeps_the_name_of_its_authority_when_the_directory_changes(off
     if is_of_previous_release:
         with office.database.transaction() as session:
             session.execute(text("UPDATE results SET issuer_name = NULL WHERE number = :number"), {"number": number})
-            assert issuer_backfill.name_batch(transaction(session, places=read_places())) == 1
+            assert NameIssuers.convert(transaction(session, places=read_places()), "").converted == 1
     key = "public-security", "511602"
     renamed = replace(read_places().issuers[key], name={"zh-Hans": "公安局"})
     assert issuer_read(office, number, replace(read_places(), issuers={key: renamed})) == "四川省广安市公安局广安区分局"
