@@ -12,6 +12,7 @@ from cli.upgrade.encrypt_ratings import EncryptRatings, MoveRatingsToOwnKey
 from cli.upgrade.encrypt_texts import EncryptTexts
 from cli.upgrade.issuer_names import NameIssuers
 from cli.upgrade.outdated_evidence import RecheckEvidence
+from cli.upgrade.result_numbers import IndexResults
 
 # Those that encrypt come first, because the others use the services' code, which reads only encrypted rows.
 CONVERSIONS: Final[list[type[Conversion]]] = [
@@ -24,4 +25,5 @@ CONVERSIONS: Final[list[type[Conversion]]] = [
     RecheckEvidence,
     RecountDeadlines,
     NameIssuers,
+    IndexResults,
 ]

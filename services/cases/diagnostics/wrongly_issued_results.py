@@ -64,9 +64,6 @@ _OF_COMPANIES: Final = text(
     ORDER BY r.number
     """  # noqa: S608
 )
-_IS_READING: Final = text(
-    "SELECT id FROM results WHERE number_hashes IS NULL AND decision = 'approved' ORDER BY id LIMIT 1"
-)
 _CODES: Final = {
     backfill.DOUBLED: "numbers-doubled",
     backfill.SKIPPED: "steps-skipped",
@@ -78,8 +75,7 @@ def find(session: Session) -> list[Finding]:
     lists = {"certificates-restored-wrongly": session.execute(_RESTORED, {"most": MAX_NAMED}).all()}
     for reason, code in _CODES.items():
         lists[code] = session.execute(_TO_REVIEW, {"reason": reason, "most": MAX_NAMED}).all()
-    is_reading = session.execute(_IS_READING).first() is not None
-    found = [Finding(State.NOTE, "results-unread")] if is_reading else []
+    found = []
     for code, rows in lists.items():
         if rows:
             found.append(_make_finding(code, [row.cases for row in rows], rows[0].total))

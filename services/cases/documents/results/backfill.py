@@ -1,6 +1,5 @@
-"""Backfill: reads each approval of releases up to 0.4 once. It makes the result findable by its numbers, and records
-what an officer has to review: `onehall doctor` lists these. It also compares the stored results of an item again when
-one of its fields becomes unique. No result is changed."""
+"""Reads stored results again: to compare them when a field of their item becomes unique, and to hash them with a new
+key. `onehall doctor` lists what an officer has to review. No result is changed."""
 
 from __future__ import annotations
 
@@ -31,29 +30,9 @@ _MAX_PARTNERS: Final = 20
 
 # only one replica at a time, because two would not see each other's numbers
 _TRY_LOCK: Final = text("SELECT pg_try_advisory_xact_lock(hashtextextended('review of results', 0))")
-_UNREAD: Final = text(
-    "SELECT CAST(id AS text) FROM results WHERE number_hashes IS NULL AND decision = 'approved'"
-    " ORDER BY results.id LIMIT :most FOR NO KEY UPDATE SKIP LOCKED"
-)
 _HASHED: Final = text(
     "SELECT CAST(id AS text), number_hashes <> '{}', shape <> '' FROM results WHERE id > CAST(:after AS uuid)"
     " ORDER BY results.id LIMIT :most"
-)
-# all entries of one transaction have the same time, so a step that was finished at the time of the approval was not
-# finished by a press of its own
-_RECORD_FROM_HISTORY: Final = text(
-    """
-    INSERT INTO results_to_review (result, other, reason, found_at)
-    SELECT DISTINCT r.id, r.id, CASE WHEN entry.event = 'case.step-finished' THEN :skipped ELSE :untrue END,
-        CAST(:now AS timestamptz)
-    FROM results AS r JOIN case_history AS entry USING (number)
-    WHERE r.id = ANY (CAST(:ids AS uuid[])) AND r.status = 'valid' AND (
-        entry.event = 'case.step-finished' AND entry.at = r.issued_at
-        OR entry.event = 'case.declaration-checked' AND entry.details ->> 'outcome' = 'untrue'
-            AND entry.at < r.issued_at
-    )
-    ON CONFLICT DO NOTHING
-    """
 )
 _RECORD_DOUBLED: Final = text(
     """
@@ -88,32 +67,6 @@ _NEXT_OF_ITEM: Final = text(
 _MOVE_CHECK: Final = text("UPDATE unique_checks SET after = :after WHERE item = :item")
 
 
-def backfill_older(transaction: TransactionFactory) -> bool:
-    """Read the next approvals, a few in each transaction. Return whether more are left."""
-    for _ in range(_BATCHES_PER_RUN):
-        with transaction() as tx:
-            if _backfill_batch(tx) < BATCH_SIZE:
-                return False
-    return True
-
-
-def _backfill_batch(tx: Transaction) -> int:
-    ids = list(tx.session.execute(_UNREAD, {"most": BATCH_SIZE}).scalars())
-    if not ids or not tx.session.execute(_TRY_LOCK).scalar():
-        return 0
-    found = list(store.load_by_id(tx.session, tx.ciphers.results, ids).values())
-    hashes = {
-        result.id: number_blind_index.hashes_of(
-            tx.item(result.item, result.item_version), content.fields, tx.ciphers.answers
-        )
-        for result, content in found
-    }
-    number_blind_index.save(tx.session, hashes)
-    tx.session.execute(_RECORD_FROM_HISTORY, {"ids": ids, "skipped": SKIPPED, "untrue": UNTRUE, "now": tx.now})
-    _record_duplicates(tx, found)
-    return len(ids)
-
-
 def check_unique(transaction: TransactionFactory, catalogue: Catalogue) -> bool:
     """Compare the next stored results of items whose unique fields have changed. Return whether more are left."""
     unique = {
@@ -135,13 +88,13 @@ def check_unique(transaction: TransactionFactory, catalogue: Catalogue) -> bool:
                 _NEXT_OF_ITEM, {"item": check.item, "after": check.after, "most": BATCH_SIZE}
             ).all()
             found = store.load_by_id(tx.session, tx.ciphers.results, [row.result for row in rows if row.result])
-            _record_duplicates(replace(tx, read_catalogue=lambda: catalogue), list(found.values()))
+            record_duplicates(replace(tx, read_catalogue=lambda: catalogue), list(found.values()))
             after = rows[-1].number if len(rows) == BATCH_SIZE else None
             tx.session.execute(_MOVE_CHECK, {"item": check.item, "after": after})
     return True
 
 
-def _record_duplicates(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> None:
+def record_duplicates(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> None:
     if pairs := list(_duplicates(tx, found)):
         results, others = map(list, zip(*pairs, strict=True))
         tx.session.execute(_RECORD_DOUBLED, {"results": results, "others": others, "doubled": DOUBLED, "now": tx.now})

@@ -23,7 +23,6 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_amount, is_free_entry, known_in
 from services.cases.core.encryption import AnswerHashes
 from services.cases.core.external_references.domain import search_key
-from services.cases.core.external_references.store import CERTIFICATE
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import store
 from services.cases.documents.results.domain import Content, Result
@@ -54,16 +53,13 @@ _FIND: Final = text(
     SELECT number FROM found ORDER BY number DESC LIMIT :most
     """
 )
-# results of releases up to 0.4 have no hashes for a while, but the numbers of their series are in `case_references`
 _SAME: Final = text(
     """
     SELECT paper, item, item_version, string_agg(CAST(id AS text), ' ') AS ids FROM (
-        SELECT same.* FROM unnest(CAST(:hashes AS text[])) AS asked (hash), LATERAL (
+        SELECT DISTINCT same.* FROM unnest(CAST(:hashes AS text[])) AS asked (hash), LATERAL (
             SELECT id, paper, item, item_version FROM results
             WHERE number_hashes @> ARRAY[asked.hash] AND number_hashes <> '{}' OFFSET 0
         ) AS same
-        UNION SELECT r.id, r.paper, r.item, r.item_version FROM case_references JOIN results r USING (number)
-        WHERE found_by = ANY (CAST(:keys AS text[])) AND owner = :owner
     ) AS found GROUP BY paper, item, item_version
     """
 )
@@ -147,9 +143,8 @@ def list_same(
     """
     keys = sorted({key_of(each) for each in numbers})
     hashes = [each for key in keys for each in tx.ciphers.answers.hashes(_hashed(key))]
-    values = {"hashes": hashes, "keys": keys, "owner": CERTIFICATE}
     ids: list[str] = []
-    for group in tx.session.execute(_SAME, values).all() if keys else ():
+    for group in tx.session.execute(_SAME, {"hashes": hashes}).all() if keys else ():
         if is_compared(group.paper, tx.item(group.item, group.item_version)):
             ids += group.ids.split()
     found = store.load_by_id(tx.session, tx.ciphers.results, ids).values() if ids else ()

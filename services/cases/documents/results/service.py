@@ -48,11 +48,6 @@ class ResultEntrypoints(CasesBase):
             raise ActionNotAllowed("download_result", UNSEALED)
         return found
 
-    @timer(interval=10)
-    def read_older_results(self) -> bool:
-        """Read the results that releases up to 0.4 have stored."""
-        return backfill.backfill_older(self.transaction)
-
     @timer(interval=300, wakes_on="catalogue_revision")
     def check_unique_fields(self) -> bool:
         """Find stored results that have the same value in a field that has become unique."""

@@ -17,6 +17,7 @@ def upgrade() -> None:
     request_conversions(op, "recheck-evidence")
     request_conversions(op, "recount-deadlines")
     request_conversions(op, "name-issuers")
+    request_conversions(op, "index-results")
 
 
 def downgrade() -> None:

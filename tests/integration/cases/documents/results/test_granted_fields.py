@@ -11,6 +11,7 @@ from functools import partial
 import pytest
 from sqlalchemy import text
 
+from cli.upgrade import result_numbers
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.id_numbers import with_check_digit
@@ -45,6 +46,7 @@ from tests.support.cases.places import read_places
 from tests.support.cases.staff_actions import act_as_staff
 from tests.support.cases.subsidy_item import subsidy_item, subsidy_source
 from tests.support.cases.transactions import SHIPPED, opened, transaction
+from tests.support.conversions import convert_all
 from tests.support.diagnostics import find_in
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.id_numbers import new_credit_code, new_invoice_number
@@ -550,9 +552,7 @@ class Upgrade:
     def run(self, *numbers):
         for number in numbers:
             self.execute("UPDATE results SET number_hashes = NULL WHERE number = :number", number)
-        assert "results-unread" in [each.code for each in find_in(self.database, wrongly_issued_results.find)]
-        assert not backfill.backfill_older(lambda: opened(self.database))
-        assert "results-unread" not in [each.code for each in find_in(self.database, wrongly_issued_results.find)]
+        convert_all(result_numbers.IndexResults.convert, lambda: opened(self.database))
 
     def findings(self, cases):
         found = [
@@ -566,7 +566,7 @@ class Upgrade:
 
 @pytest.fixture
 def upgrade(cases_database, monkeypatch):
-    monkeypatch.setattr(backfill, "BATCH_SIZE", 1)
+    monkeypatch.setattr(result_numbers, "BATCH_SIZE", 1)
     return Upgrade(cases_database)
 
 
