@@ -10,6 +10,7 @@ from cli.upgrade.deadlines import RecountDeadlines
 from cli.upgrade.encrypt_forms import EncryptForms
 from cli.upgrade.encrypt_ratings import EncryptRatings, MoveRatingsToOwnKey
 from cli.upgrade.encrypt_texts import EncryptTexts
+from cli.upgrade.guardianships import ReviewGuardianships
 from cli.upgrade.issuer_names import NameIssuers
 from cli.upgrade.outdated_evidence import RecheckEvidence
 from cli.upgrade.result_numbers import IndexResults
@@ -26,4 +27,5 @@ CONVERSIONS: Final[list[type[Conversion]]] = [
     RecountDeadlines,
     NameIssuers,
     IndexResults,
+    ReviewGuardianships,
 ]

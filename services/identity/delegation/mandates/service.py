@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from chassis.db.database import Session
-from chassis.db.job_scheduler import Due
-from chassis.runtime.timer import on_due
 from services.identity.core.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.delegation.mandates import commands as mandate_commands
 from services.identity.delegation.mandates import counter_guardianships, granted_via_apps, waiting_guardianships
@@ -26,7 +23,3 @@ class MandateEntrypoints(IdentityBase):
     list_waiting_guardianships = rpc_in_transaction(waiting_guardianships.list_waiting_guardianships)
     get_waiting_guardianship = rpc_in_transaction(waiting_guardianships.get_waiting_guardianship)
     countersign_guardianship = rpc_with_call(waiting_guardianships.countersign_guardianship)
-
-    @on_due(waiting_guardianships.REVIEW)
-    def on_guardianship_rests(self, session: Session, due: Due) -> None:
-        waiting_guardianships.review(self._call().within(session), due.key)

@@ -6,7 +6,6 @@ clerk copies the ward's number and the guardian's name from the proof. So nobody
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import Final
 
 from chassis.domain.name_comparison import is_same_name
@@ -25,18 +24,12 @@ from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.events import GuardianshipCountersigned
 from services.identity.authentication.counter_presence import enumeration_limit
 from services.identity.authentication.counter_presence.domain import mask_name, require_clerk
-from services.identity.core import store as identity_store
 from services.identity.core.identifiers import store as persons
 from services.identity.core.transaction import Call, Transaction
 from services.identity.delegation.mandates import domain, guardianships, store
 from services.identity.delegation.mandates.domain import Mandate
 
-REVIEW: Final = "review-guardianship"
-"""The job that migration 0064 schedules for each guardianship that it lets rest."""
 PAGE_SIZE: Final = 50
-
-_LONGEST_FOR_ADULTS: Final = domain.MAX_LIFETIME + timedelta(days=1)
-"""The last day counts in full."""
 
 
 def list_waiting_guardianships(tx: Transaction, cursor: str | None = None) -> WaitingGuardianships:
@@ -73,36 +66,6 @@ def countersign_guardianship(call: Call, guardianship: str, read: Countersignatu
             return
     # raise the error after the transaction, because the count must be saved
     raise InvalidInput(errors)
-
-
-def review(tx: Transaction, guardianship: str) -> None:
-    """Resume a resting guardianship if the ward is a child. Otherwise tell both people, and hold the ward's cases.
-
-    The migration cannot tell children from adults, because ID numbers are encrypted.
-    """
-    try:
-        mandate = guardianships.lock(tx, guardianship)
-    except NotFound:
-        return
-    if mandate.rests_since is None:
-        return
-    born = guardianships.find_birth_date(tx, mandate.principal)
-    if born is not None and not domain.is_adult(born, tx.now):
-        store.resume(tx.session, mandate, min(mandate.ends_at, domain.majority(born)))
-    elif born is None and _is_account_of_child(tx, mandate):
-        store.resume(tx.session, mandate, mandate.ends_at)
-    else:
-        guardianships.announce_waiting(tx, mandate)
-        guardianships.announce_hold(tx, mandate.principal)
-
-
-def _is_account_of_child(tx: Transaction, mandate: Mandate) -> bool:
-    account = identity_store.get_account(tx.session, mandate.principal)
-    return account is not None and _is_recorded_for_child(mandate) and guardianships.is_opened_for_ward(tx, account)
-
-
-def _is_recorded_for_child(mandate: Mandate) -> bool:
-    return mandate.ends_at - mandate.created_at > _LONGEST_FOR_ADULTS
 
 
 def _list_proofs(tx: Transaction, mandate: Mandate) -> tuple[Proof, ...]:

@@ -1,7 +1,7 @@
 """Add a guardianship's second clerk, and let the guardianships without a proof rest.
 
-ID numbers are encrypted, so this cannot tell who is an adult. It schedules a job for each guardianship, which resumes
-those of children as soon as `identity` runs.
+ID numbers are encrypted, so this cannot tell who is an adult. It lists each guardianship for
+`cli.upgrade.guardianships`, which resumes those of children.
 """
 
 from alembic import op

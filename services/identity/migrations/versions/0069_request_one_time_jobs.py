@@ -14,6 +14,7 @@ down_revision = "0068"
 def upgrade() -> None:
     op.execute("DELETE FROM schedule WHERE name = 'upgrade-finished'")
     request_conversions(op, "announce-companies")
+    request_conversions(op, "review-guardianships")
 
 
 def downgrade() -> None:

@@ -8,6 +8,7 @@ import pytest
 from sqlalchemy import text, update
 
 from chassis.migrate import migrate
+from cli.upgrade.guardianships import JOB, review
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.identity.authentication.counter_presence.commands import make_proof, prove_by_id_number
@@ -66,10 +67,10 @@ class Hall(Counter):
                 return found
 
     def let_rest(self, guardianship):
-        """Do what the migration and its job do."""
+        """Do what the migration and its conversion do."""
         resting = update(mandates).values(accepted_at=None, proof=None, rests_since=self.driver.now)
         self.do(lambda tx: tx.session.execute(resting.where(mandates.c.id == guardianship)))
-        self.do(waiting_guardianships.review, guardianship, actor=SYSTEM)
+        self.do(review, guardianship, actor=SYSTEM)
 
     def holds(self, number):
         statement = text(
@@ -258,9 +259,7 @@ def test_the_migration_lets_guardianships_without_a_proof_rest(old_database):
     migrate("identity")
     with old_database.transaction() as session:
         [resting] = session.execute(mandates.select().where(mandates.c.accepted_at.is_(None))).all()
-        jobs = session.execute(
-            text("SELECT key FROM schedule WHERE name = :name"), {"name": waiting_guardianships.REVIEW}
-        )
+        jobs = session.execute(text("SELECT key FROM schedule WHERE name = :name"), {"name": JOB})
         assert (resting.named, jobs.scalars().all()) == ("no proof", [resting.id])
     assert resting.rests_since is not None
 
