@@ -15,8 +15,9 @@ from chassis.config import settings
 from chassis.crypto.key_ids import KeyRef
 from chassis.db import postgres
 from chassis.db.schema_check import read_schema
-from chassis.domain.deadline_settings import DeadlineSettings
+from chassis.domain.place_settings import PlaceSettings
 from chassis.util.state_folder import state_folder
+from cli.common.cases_context import CaseworkSettings
 from cli.common.settings_and_databases import operator_settings
 from cli.upgrade import key_checks
 from cli.upgrade.status import Status, read_status
@@ -43,7 +44,8 @@ def require_upgradable(urls: Mapping[str, str], free_bytes: int | None, key_copy
 def _require_settings() -> None:
     """Load now what the conversions will load, so that a wrong setting shows while the old release still runs."""
     operator_settings()
-    settings.load(DeadlineSettings)
+    settings.load(CaseworkSettings)
+    settings.load(PlaceSettings)
     settings.load(FileSettings)
 
 
