@@ -279,7 +279,7 @@ class Platform:
         """Start supervisor if the platform does not run, and yield whether this was necessary. If the code in this
         context raises an error, stop what was started here."""
         with self.locked():
-            if self.is_running() and self._upgrade.is_needed():
+            if self.is_running() and self._upgrade.is_needed() and self._runs_more_than_servers():
                 self._upgrade.check()
                 self.print_line("stopping for the upgrade")
                 self._supervisor.shut_down()
@@ -294,6 +294,10 @@ class Platform:
                 if begun_here:
                     self._supervisor.shut_down()
                 raise
+
+    def _runs_more_than_servers(self) -> bool:
+        servers = {program.name for program in self.programs if program.stage < RELAYS}
+        return any(state["pid"] for name, state in self.states().items() if name not in servers)
 
     def _launch(self) -> None:
         self.state.require_no_unfinished_restore()
