@@ -12,9 +12,6 @@ from pathlib import Path
 VERSION = "2.0.0"
 """The only source of the version. Both Python packages read it when they are built."""
 
-PREVIOUS = "0.9"
-"""The only release that can run beside this one, and to which operators can roll back."""
-
 GATED_SERVICES = ("cases", "identity", "rating")
 """The services with features that wait for `onehall upgrade finish` (`chassis.db.feature_gates`)."""
 

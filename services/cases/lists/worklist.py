@@ -143,9 +143,9 @@ def list_work(
     """List the open cases that the actor's department handles, first those that the actor can work on now
     (`worklist_order`).
 
-    `shown` is one of `FILTERS`. `late` includes cases that are due soon. `waiting` has cases that wait for the
-    applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose applicant a
-    message has not reached, also closed ones (`casework.applicant_contact`). These are in the order of their deadlines.
+    `shown` is one of `FILTERS`. `waiting` has cases that wait for the applicant, and `escalated` those that were
+    escalated to the supervisors. `to-call` has those whose applicant a message has not reached, also closed ones
+    (`casework.applicant_contact`). These are in the order of their deadlines.
     `to-prepare` has automatic approvals whose collection is not announced, the newest first.
     `to-erase` has the cases in which an erasure waits (`services.cases.casework.erasure`).
     `to-check` has approved cases with unchecked declarations (`services.cases.documents.declarations`), and
