@@ -228,12 +228,7 @@ def drop_changes(op: Operations) -> None:
 
 
 def create_event_types(op: Operations) -> None:
-    """Create the table of the event types that a service publishes. The events of a type all come after the position
-    `after`.
-
-    `chassis.migrate` adds a type before any process knows it. The relay sets `after` to null when all queues get the
-    type.
-    """
+    """Only migrations know this table: the last of them drops it."""
     op.execute("CREATE TABLE event_types (type text PRIMARY KEY, after bigint)")
 
 

@@ -110,7 +110,6 @@ SERVICE_TABLES: Final[Tables] = {
 
 PUBLISHER_TABLES: Final[Tables] = {
     "dead_letter_listings": Unowned("a day after they are made"),
-    "event_types": NotPersonal(),
     "history": NotPersonal(),
     "outbox": Unowned("ONEHALL_HISTORY_MONTHS have passed", mentions="subject body"),
     "queue_dead_letters": NotPersonal(),

@@ -752,11 +752,6 @@ CREATE TABLE event_counts (
     count integer NOT NULL
 );
 
-CREATE TABLE event_types (
-    type text NOT NULL,
-    after bigint
-);
-
 CREATE TABLE evidence (
     id uuid NOT NULL,
     number text,
@@ -1765,7 +1760,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0177');
+INSERT INTO alembic_version VALUES ('0178');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1977,9 +1972,6 @@ ALTER TABLE ONLY erasures
 
 ALTER TABLE ONLY event_counts
     ADD CONSTRAINT event_counts_pkey PRIMARY KEY (department, month, region, item, channel, event) INCLUDE (count);
-
-ALTER TABLE ONLY event_types
-    ADD CONSTRAINT event_types_pkey PRIMARY KEY (type);
 
 ALTER TABLE ONLY evidence_checks
     ADD CONSTRAINT evidence_checks_pkey PRIMARY KEY (id);

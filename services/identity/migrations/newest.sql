@@ -364,11 +364,6 @@ CREATE TABLE endpoints (
     added_at timestamp with time zone NOT NULL
 );
 
-CREATE TABLE event_types (
-    type text NOT NULL,
-    after bigint
-);
-
 CREATE TABLE failed_sign_ins (
     account text NOT NULL,
     method text NOT NULL,
@@ -916,7 +911,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0069');
+INSERT INTO alembic_version VALUES ('0070');
 
 INSERT INTO history VALUES (0);
 
@@ -1012,9 +1007,6 @@ ALTER TABLE ONLY dpop_proofs
 
 ALTER TABLE ONLY endpoints
     ADD CONSTRAINT endpoints_pkey PRIMARY KEY (id);
-
-ALTER TABLE ONLY event_types
-    ADD CONSTRAINT event_types_pkey PRIMARY KEY (type);
 
 ALTER TABLE ONLY failed_sign_ins
     ADD CONSTRAINT failed_sign_ins_pkey PRIMARY KEY (account, method);

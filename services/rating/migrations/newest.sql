@@ -324,11 +324,6 @@ CREATE TABLE encryption_keys (
     files_left bigint
 );
 
-CREATE TABLE event_types (
-    type text NOT NULL,
-    after bigint
-);
-
 CREATE TABLE figures (
     month date NOT NULL,
     department text NOT NULL,
@@ -792,7 +787,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0039');
+INSERT INTO alembic_version VALUES ('0040');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -846,9 +841,6 @@ ALTER TABLE ONLY encounters
 
 ALTER TABLE ONLY encryption_keys
     ADD CONSTRAINT encryption_keys_pkey PRIMARY KEY (kind, id);
-
-ALTER TABLE ONLY event_types
-    ADD CONSTRAINT event_types_pkey PRIMARY KEY (type);
 
 ALTER TABLE ONLY figures
     ADD CONSTRAINT figures_pkey PRIMARY KEY (month, department, region, item, hall, "window", channel, is_anonymous);

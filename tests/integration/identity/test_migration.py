@@ -7,7 +7,7 @@ import services.identity.service  # noqa: F401 (it imports the tables of every a
 from services.identity.core.tables import metadata
 
 CHASSIS = (
-    *("history", "replays", "queue_positions", "event_types", "rate_limits", "schedule", "recently"),
+    *("history", "replays", "queue_positions", "rate_limits", "schedule", "recently"),
     *("changes", "process_starts", "queue_dead_letters", "finished_releases"),
     *("queue_requests", "dead_letter_listings", "conversions"),
 )

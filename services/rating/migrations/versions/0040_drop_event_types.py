@@ -1,0 +1,16 @@
+"""Drop the table that told a relay which events a relay of the previous release had published to no queue."""
+
+from alembic import op
+
+from chassis.tables import create_event_types
+
+revision = "0040"
+down_revision = "0039"
+
+
+def upgrade() -> None:
+    op.execute("DROP TABLE event_types")
+
+
+def downgrade() -> None:
+    create_event_types(op)
