@@ -152,6 +152,8 @@ def test_events_have_no_breaking_change(release):
 
 NEWLY_REQUIRED = {"onehall backup": {"--keys"}}
 """Options without which a command was unsafe. The changelog names each as an upgrade step."""
+REMOVED_COMMANDS = {"onehall upgrade finish"}
+"""A deliberate break, which the changelog names: `onehall upgrade` does all of an upgrade."""
 
 
 @pytest.mark.parametrize("release", list_released("offered"))
@@ -160,6 +162,8 @@ def test_commands_accept_their_released_options(release):
     for command, name in COMMANDS:
         now.update(public_interface.commands(command, name))
     for name, parameters in released(release)["commands"].items():
+        if name in REMOVED_COMMANDS:
+            continue
         for parameter, facts in parameters.items():
             assert parameter in now[name], f"{name} {parameter}"
             assert set(facts) - {"is required"} <= set(now[name][parameter]), f"{name} {parameter}"
