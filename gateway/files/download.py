@@ -33,7 +33,7 @@ async def show(store: FileStore, file: dict[str, Any], request: Request, headers
         response_headers["Content-Disposition"] = response_headers["Content-Disposition"].replace(
             "attachment", "inline", 1
         )
-    # a copy that a browser has from before `no-store` was sent is replaced, and not confirmed
+    # a cached copy of a file that must not be stored is replaced, and not confirmed
     if is_not_modified(request, response_headers["ETag"]) and response_headers.get("Cache-Control") != "no-store":
         del response_headers["Content-Length"]
         return Response(status_code=304, headers=response_headers)

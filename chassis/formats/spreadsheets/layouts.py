@@ -72,7 +72,7 @@ class Match(NamedTuple):
 
 
 def prefer_last(match: Match) -> Match:
-    """Rank declared headings from the right, for the commands that have always read the last of several."""
+    """Rank declared headings from the right, for the commands that read the last of several."""
     return match._replace(rank=-match.at) if match.rank < WITH_REMARK else match
 
 

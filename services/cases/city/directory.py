@@ -21,7 +21,7 @@ _SHORT_NAMES: Final = {
     "medical-insurance": "Medical Insurance",
     "human-resources": "Human Resources and Social Security",
 }
-"""The English names that pages have always shown for these departments, unless a city declares them."""
+"""The English names that pages show for these departments, unless a city declares them."""
 _DEMO_DEPARTMENTS: Final = (*_SHORT_NAMES, "public-security")
 _DEMO_FUND: Final = {"zh-Hans": "住房公积金管理中心", "en": "Housing Fund Centre"}
 _DEMO_COUNTY: Final = {"code": "511621", "name": {"zh-Hans": "四川省广安市岳池县", "en": "Yuechi County, Sichuan"}}

@@ -25,7 +25,7 @@ RECORD: Final = """
 
 _AGE: Final = text("SELECT now() - taken_at FROM last_backup")
 
-# A new database gets its first release with its schema. An old one may have finished no upgrade, but has logged one
+# A new database logs its release with its schema. If no release is logged, the first change counts
 _SINCE_INSTALLATION: Final = text(
     "SELECT now() - coalesce((SELECT min(finished_at) FROM finished_releases), (SELECT min(at) FROM changes), now())"
 )

@@ -42,7 +42,7 @@ _TO_REVIEW: Final = text(
     ORDER BY r.number, other.number LIMIT :most
     """  # noqa: S608
 )
-# a valid result states what the form of its case has
+# A valid result states what the form of its case has. A note counts only if the platform had this check by then.
 _OF_COMPANIES: Final = text(
     f"""
     SELECT r.number, facts, {form_loader.of_case("c")} AS form
@@ -58,7 +58,7 @@ _OF_COMPANIES: Final = text(
         AND {_IN_FORCE.format("r")} AND NOT EXISTS (
             SELECT FROM case_notes AS note
             WHERE note.number = r.number AND note.role = 'officer' AND note.at > greatest(r.issued_at, (
-                SELECT min(finished_at) FROM finished_releases WHERE starts_with(version, '0.6.')
+                SELECT min(finished_at) FROM finished_releases WHERE version >= '0.6'
             ))
         )
     ORDER BY r.number

@@ -36,7 +36,7 @@ class ListEntrypoints(OverviewEntrypoints):
 
     @timer(interval=60)
     def read_notes(self) -> None:
-        """Index the notes from before the index existed.
+        """Index the notes that have no indexed words.
 
         This runs in every replica; each one skips rows that another has locked.
         """

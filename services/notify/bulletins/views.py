@@ -81,8 +81,7 @@ def _facts(row: Any) -> dict[str, Any]:
 
 
 def _files(content: dict[str, Any]) -> list[dict[str, Any]]:
-    """Return the uploaded files in the content of a bulletin. Bulletins from before files could be uploaded have
-    none."""
+    """Return the uploaded files in the content of a bulletin. A stored content may lack the list."""
     files: list[dict[str, Any]] = content.get("files", [])
     return files
 

@@ -182,7 +182,7 @@ def _looser_keyword(answer: Description, asked: Description) -> str | None:
 
 
 def _is_phone(answer: Description, asked: Description) -> bool:
-    """Whether both fields ask for a telephone number. Joint items from before `format: telephone` have a pattern that
+    """Whether both fields ask for a telephone number. A joint item without `format: telephone` has a pattern that
     accepts some of these numbers only."""
     return asked.get("format") == "telephone" and "pattern" in answer and asks_for_phone(answer)
 

@@ -106,7 +106,7 @@ def _by_row(names: Sequence[str], form: Mapping[str, Any]) -> Iterator[dict[str,
 def _by_listed_number(
     item: Mapping[str, Any], names: Sequence[str], form: Mapping[str, Any]
 ) -> Iterator[dict[str, Any]]:
-    """Older cases and API clients list in one text the numbers that a table's column now has."""
+    """A stored case or an API client may list the numbers of a table's column in one text."""
     group, _, column = names[0].partition(".")
     if len(names) > 1 or not column:
         return

@@ -50,7 +50,7 @@ _PLAN = text(
     " ON CONFLICT (result) DO UPDATE SET next_at = :at, due_since = :at"
     " WHERE result_seals.asked_at IS NULL AND (result_seals.next_at > :at OR result_seals.next_at IS NULL)"
 )
-# results of replicas that know no seals, and those from before there was a seal service
+# results without a planned seal, such as those from before the city had a seal service
 _PLAN_OTHERS = text(
     """
     INSERT INTO result_seals (result, id, next_at, due_since)

@@ -221,8 +221,7 @@ def list_valid(
 
 
 def is_revoked(session: Session, number: str) -> bool:
-    """Return whether the result of the last decision is revoked. Cases that were decided before results existed have
-    none."""
+    """Return whether the result of the last decision is revoked. A decided case may have none."""
     return bool(session.execute(_IS_REVOKED, {"number": number}).scalar())
 
 

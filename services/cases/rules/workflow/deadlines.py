@@ -335,8 +335,7 @@ def _last_before(case: Case, level: int, calendar: Calendar, rules: Rules) -> da
 def _runs(case: Case) -> bool:
     """Return whether the clock runs.
 
-    Releases up to 0.3 also started it for a provisional acceptance. Such a case keeps `clock_from` until it is
-    recalculated (`deadline_replay`).
+    `clock_from` alone does not say so, because a stored case may have it in a status that stops the clock.
     """
     return case.clock_from is not None and case.status in RUNNING
 

@@ -126,7 +126,7 @@ def has_filed(actor: Actor, case: Case) -> bool:
 
 def require_assurance(actor: Actor, level: int) -> None:
     """Raise `StepUpRequired` if the applicant's identity is not proved well enough."""
-    # a token from before there were levels has none, but everybody who is signed in has at least the first one
+    # an actor may name no level, but everybody who is signed in has at least the first one
     if max(actor.acr, 1) < level:
         raise StepUpRequired(level)
 

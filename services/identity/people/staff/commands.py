@@ -240,8 +240,8 @@ def post_event(subject: str, post: Post, *, has_left: bool) -> StaffEvent:
 
 
 def _change(tx: Transaction, member: Member, post: Post, done: str) -> None:
-    # send the event even if nothing has changed. So an operator can repeat the command for people who left before this
-    # event existed
+    # send the event even if nothing has changed. So an operator can repeat the command for people whose departure
+    # `cases` has not heard of
     has_left = member.disabled_at is not None or not post.roles or post.needs_reassignment(member.post)
     _publish_post(tx, member.subject, Post() if member.disabled_at else post, has_left=has_left)
     if post == member.post:
