@@ -86,6 +86,7 @@ check: setup-check ## check format, lint, types, imports, stale names, templates
 	@$(BIN)/lint-imports deploy/check/import_contracts.toml
 	@$(BIN)/python -m deploy.check.imports
 	@$(BIN)/python -m deploy.check.references
+	@$(BIN)/python -m deploy.check.release_numbers
 	@$(BIN)/python -m deploy.check.templates
 	@$(BIN)/python -m deploy.check
 
