@@ -1,5 +1,5 @@
-"""The conversion and a rotation are killed while people work and backups run. No form, text or file is lost, neither on
-the platform nor in any backup."""
+"""The encryption of plain files and a rotation are killed while people work and backups run. No form, text or file is
+lost, neither on the platform nor in any backup."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ import json
 import os
 import random
 import secrets
-import signal
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -24,7 +23,7 @@ import pytest
 from cli.local import backup
 from cli.local.backup_reader import serve_databases
 from cli.local.platform import Platform
-from gateway.files.encryption import FileKeys
+from gateway.files.encryption import FileKeys, StoredObject
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_name
 from tests.chaos.support.backups import COMMAND_SECONDS, onehall, uploading
@@ -34,7 +33,6 @@ from tests.conftest import STATE
 from tests.support.checks.plain_answers import load_all_forms
 from tests.support.checks.stored_texts import load_all_texts
 from tests.support.factories.demo_users import People
-from tests.support.servers.command_line import run_command
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
 
@@ -94,23 +92,9 @@ def add_older_files(platform: Platform) -> None:
     store, part, content = store_of(platform), part_name(0), os.urandom(40_000)
     files = [str(uuid4()) for _ in range(OLDER_FILES)]
     for file in files:
-        store.write(file, part, content)
+        store.write_object(StoredObject(file, part, None), content)
     insert = "INSERT INTO pictures SELECT unnest(%s::uuid[]), now(), %s, %s, %s"
     query(platform, "rating", insert, files, part, len(content), hashlib.sha256(content).hexdigest())
-
-
-def kill_conversion_of_forms(platform: Platform, copy: Path) -> None:
-    """Let encryption begin, and kill `cases` within a batch, which a row of this test holds up."""
-    plain = "SELECT number FROM cases WHERE form IS NOT NULL"
-    copy.write_text(json.dumps(platform.secret))
-    with connect(platform, "cases") as connection, connection.cursor() as cursor:
-        case = random.choice(query(platform, "cases", plain))
-        cursor.execute("INSERT INTO case_forms (id, key, content) VALUES (gen_random_uuid(), %s, '')", case)
-        run_command(platform.environment, "key", "verify", str(copy))
-        blocked = "SELECT pid FROM pg_stat_activity WHERE %s = ANY (pg_blocking_pids(pid))"
-        wait_until("a batch is half done", lambda: query(platform, "cases", blocked, connection.get_backend_pid()))
-        os.kill(platform.pids("cases")[0], signal.SIGKILL)
-    wait_until("all forms are encrypted", lambda: not query(platform, "cases", plain), COMMAND_SECONDS)
 
 
 @contextmanager
@@ -145,12 +129,10 @@ def reseal_with_kills(platform: Platform, folder: Path) -> Record:
     return before
 
 
-def test_killed_conversions_and_rotations_lose_nothing_here_or_in_a_backup(tmp_path: Path) -> None:
+def test_killed_reseals_lose_nothing_here_or_in_a_backup(tmp_path: Path) -> None:
     with fresh(STATE / "test-encryption", OWN_PORT, poll_scale=0.5) as platform:
         platform.up_servers()
         platform.migrate()
-        for service in ("cases", "rating"):
-            query(platform, service, "DELETE FROM first_release")
         add_older_files(platform)
         platform.up()
         people, backups = People(platform), {}
@@ -162,11 +144,8 @@ def test_killed_conversions_and_rotations_lose_nothing_here_or_in_a_backup(tmp_p
         wait_until("the case is rated", lambda: citizen.post(f"/api/v1/cases/{number}/rating", json=rating).is_success)
         with under_load(people, 1):
             first = read_record(platform)
-            kill_conversion_of_forms(platform, tmp_path / "copy.json")
             with uploading(people) as photos:
                 backups["converting"] = reseal_with_kills(platform, tmp_path / "converting")
-        plain = "SELECT number FROM ratings WHERE comment IS NOT NULL"
-        wait_until("the comments are encrypted", lambda: not query(platform, "rating", plain))
 
         platform.down()
         old = platform.secret

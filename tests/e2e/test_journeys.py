@@ -10,7 +10,6 @@ from datetime import UTC, datetime
 import pytest
 
 from chassis.db import job_scheduler
-from services.cases.core.texts import conversion as text_conversion
 from services.identity.people.staff import new_staff
 from tests.conftest import PORT, STATE
 from tests.harness.checkout import get_commit
@@ -31,6 +30,7 @@ from tests.journeys.subscribers import TEST_EVENT, Subscribers
 from tests.journeys.traces import UNTRACED, leave_traces
 from tests.support.checks.personal_data import HOW_TO, OWNED
 from tests.support.checks.plain_answers import connect, list_undeclared_answers
+from tests.support.checks.stored_texts import count_plain_texts
 from tests.support.e2e.library import wait_for_sign_out
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
@@ -249,7 +249,7 @@ def test_personal_data_is_treated_as_declared(city):
         violations = [*audit.check_columns(), *audit.check_export(closed, export)]
         violations += list_undeclared_answers(city.environment)
         with connect(city.environment, "cases") as session:
-            assert text_conversion.count_plain(session) == 0, "a typed text is stored unencrypted"
+            assert count_plain_texts(session) == 0, "a typed text is stored unencrypted"
 
         before_closing = audit.count([closed])
         before_merge = audit.count([former])

@@ -5,12 +5,14 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
+from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
 
@@ -18,6 +20,7 @@ import psycopg2
 import pytest
 from sqlalchemy import text
 
+from chassis.crypto.key_ids import KINDS, key_id, variable_of
 from chassis.db.database import Session
 from cli.local.environment import key_variables
 from cli.local.platform import Platform
@@ -34,6 +37,8 @@ from tests.support.servers.old_schemas import empty_database, new_database
 pytestmark = pytest.mark.slow
 
 WITH_PLAIN_TEXT = ROOT / "tests/released/0.7"
+WITH_KEY_IDS = ROOT / "tests/released/0.9"
+WRONG_KEY = "W" * 42 + "A"
 
 STEPS = [
     "cli.upgrade.steps.begin",
@@ -111,13 +116,13 @@ class City:
 
 
 @contextmanager
-def restore_old_city(servers: Platform) -> Iterator[City]:
-    keys = servers.secret | json.loads((WITH_PLAIN_TEXT / "keys.json").read_text())
-    settings = servers.environment | key_variables(keys) | {"ONEHALL_FILES_URL": f"file://{WITH_PLAIN_TEXT / 'files'}"}
+def restore_old_city(servers: Platform, saved: Path = WITH_PLAIN_TEXT) -> Iterator[City]:
+    keys = servers.secret | json.loads((saved / "keys.json").read_text())
+    settings = servers.environment | key_variables(keys) | {"ONEHALL_FILES_URL": f"file://{saved / 'files'}"}
     with ExitStack() as stack:
         urls = {service: stack.enter_context(empty_database(servers)) for service in SERVICES}
         for service, url in urls.items():
-            restore(url, WITH_PLAIN_TEXT / f"{service}.sql.xz")
+            restore(url, saved / f"{service}.sql.xz")
         yield City(urls, settings)
 
 
@@ -195,6 +200,71 @@ def test_the_check_and_all_refusals_change_nothing(old: City, servers: Platform)
         City({"notify": later}, {}).sql("UPDATE alembic_version SET version_num = '9999'", "notify")
         assert "later release" in old.refuse(ONEHALL_NOTIFY_DATABASE_URL=later)
     assert (old.status, old.read_data()) == ("due", before)
+
+
+def find_lost_id(refusal: str) -> str:
+    (lost_id,) = re.findall(r"add (\w+) to ONEHALL_LOST_KEYS", refusal)
+    return lost_id
+
+
+@pytest.mark.parametrize(
+    "release", ["0.7", *(pytest.param(f"0.{minor}", marks=pytest.mark.long) for minor in (1, 2, 3, 4, 5, 6, 8))]
+)
+def test_a_missing_or_wrong_key_changes_nothing_even_if_no_key_ids_are_recorded(
+    servers: Platform, release: str
+) -> None:
+    with restore_old_city(servers, WITH_PLAIN_TEXT.with_name(release)) as city:
+        before = city.read_data()
+        for variable in map(variable_of, KINDS):
+            assert f"set {variable}." in city.refuse(**{variable: ""})
+            assert f"{variable} or " in city.refuse(**{variable: "too-short"})
+        for variable in ("ONEHALL_CASES_KEY", "ONEHALL_COOKIE_KEY"):
+            refusal = city.refuse(**{variable: WRONG_KEY})
+            assert f"{variable} is wrong" in refusal
+            lost = {variable: WRONG_KEY, "ONEHALL_LOST_KEYS": find_lost_id(refusal)}
+            run_command(city.environment | lost, "upgrade", "--check")
+        rotating = {"ONEHALL_CASES_KEY": WRONG_KEY, "ONEHALL_OTHER_CASES_KEY": city.settings["ONEHALL_CASES_KEY"]}
+        run_command(city.environment | rotating, "upgrade", "--check")
+        assert city.read_data() == before
+
+
+def test_a_recorded_key_is_needed_unless_it_is_declared_lost(servers: Platform) -> None:
+    with restore_old_city(servers, WITH_KEY_IDS) as city:
+        before = city.read_data()
+        for variable in ("ONEHALL_CASES_KEY", "ONEHALL_RATING_KEY", "ONEHALL_FILES_KEY"):
+            refusal = city.refuse(**{variable: WRONG_KEY})
+            assert f"{variable} is wrong" in refusal
+            assert find_lost_id(refusal) == key_id(city.settings[variable])
+        assert city.read_data() == before
+
+        lost_id = key_id(city.settings["ONEHALL_FILES_KEY"])
+        run_command(city.environment | {"ONEHALL_FILES_KEY": WRONG_KEY, "ONEHALL_LOST_KEYS": lost_id}, "upgrade")
+        assert city.sql("SELECT id FROM encryption_keys WHERE lost_at IS NOT NULL") == [(lost_id,)]
+
+
+def test_in_production_an_unverified_key_needs_a_copy_and_ratings_leave_the_key_of_cases(
+    new: City, tmp_path: Path
+) -> None:
+    new.sql("UPDATE finished_releases SET version = '0.9.0'")
+    of_cases, of_rating = (new.settings[name] for name in ("ONEHALL_CASES_KEY", "ONEHALL_RATING_KEY"))
+    new.sql(f"INSERT INTO encryption_keys VALUES ('rating', '{key_id(of_cases)}', now(), now())", "rating")  # noqa: S608
+    new.sql("INSERT INTO conversions (name) VALUES ('move-ratings-to-own-key')", "rating")
+    production = {"ONEHALL_ENVIRONMENT": "production", "ONEHALL_BASE_URL": "https://hall.example"}
+    city, copy = City(new.urls, new.settings | production), tmp_path / "copy"
+    before = city.read_data()
+    assert "no verified separate copy" in city.refuse()
+    copy.write_text(json.dumps(city.settings).replace(of_rating, ""))
+    assert "this copy lacks ONEHALL_RATING_KEY" in city.refuse(f"--keys={copy}")
+    copy.write_text(json.dumps(city.settings))
+    city.upgrade("--check", f"--keys={copy}")
+    assert city.read_data() == before
+
+    city.upgrade(f"--keys={copy}")
+    assert city.sql("SELECT id FROM encryption_keys WHERE used_since IS NOT NULL", "rating") == [(key_id(of_rating),)]
+    city.sql("DELETE FROM finished_releases WHERE version <> '0.9.0'")
+    city.upgrade("--check")
+    refusal = city.refuse(ONEHALL_FILES_KEY=WRONG_KEY)
+    assert f"no verified separate copy: ONEHALL_FILES_KEY {key_id(WRONG_KEY)}." in refusal
 
 
 def test_a_new_platform_needs_no_upgrade_until_a_release_comes_even_without_a_migration(new: City) -> None:

@@ -54,6 +54,7 @@ from services.notify.service import NotifyService
 from services.rating import queries as rating_queries
 from services.rating.messages import queries as message_queries
 from services.rating.service import RatingService
+from tests.support.cases.plaintext import encrypt_forms_in
 from tests.support.cases.transactions import transaction
 from tests.support.checks.query_cost import NOTIFY_LISTS, OVERVIEW_LISTS, RATING_LISTS, STANDARD_TEXT_LISTS
 from tests.support.checks.sql_counter import counting
@@ -119,6 +120,7 @@ WITH made AS (
 def filled(cases_database):
     with cases_database.transaction() as session:
         session.execute(text(FILL), {"me": ME, "rows": ROWS, "name": NAME})
+        encrypt_forms_in(session)
         yield session
         session.rollback()
 
@@ -342,10 +344,10 @@ WITH begun AS (
     SELECT gen_random_uuid(), 'message', 'question', 'open', '', now(), now(), :department, :me, false, 0, 1
     FROM generate_series(1, :rows) RETURNING id
 ), entered AS (
-    INSERT INTO matter_entries (matter, sequence, at, action, role, text)
-    SELECT id, 1, now(), 'begin', 'citizen', 'Where?' FROM begun
+    INSERT INTO matter_entries (matter, sequence, at, action, role, encrypted_text)
+    SELECT id, 1, now(), 'begin', 'citizen', '' FROM begun
 ), written AS (
-    INSERT INTO messages (id, publication, is_handed_on, is_prolonged, request)
+    INSERT INTO messages (id, publication, is_handed_on, is_prolonged, encrypted_request)
     SELECT id, 'published', false, false, '' FROM begun
 )
 INSERT INTO published_messages (id, kind, department, received_on, answered_on, entries, words, published_at)

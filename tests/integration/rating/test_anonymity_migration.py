@@ -13,11 +13,14 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
+from bench.support.seed_cases import convert_all
 from chassis.migrate import migrate
+from cli.upgrade.encrypt_ratings import EncryptRatings
 from services.rating.domain import RatedCase
 from services.rating.encounters import anonymous_author_access
 from services.rating.encounters.anonymous_store import hash_of
 from services.rating.store import insert_invitation
+from tests.support.factories.encryption_keys import KEY
 from tests.support.rating.clock import NOW
 from tests.support.rating.nightly_jobs import NIGHT, pass_night
 from tests.support.rating.transactions import rating_transaction
@@ -241,6 +244,7 @@ def test_migrated_ratings_keep_only_common_attributes(old_database, people):
     expected = {(each["words"], each["item"] if each["item"] != "rare" else None, each["hall"]) for each in people}
     assert set(map(tuple, stored)) == expected
     assert sorted(map(str, work)) == sorted(str(row[1:]) for row in map(tuple, stored))
+    convert_all(EncryptRatings(old_database, {"ONEHALL_RATING_KEY": KEY}))
     for each in people:
         with old_database.transaction() as session:
             assert (

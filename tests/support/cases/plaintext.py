@@ -6,10 +6,11 @@ import json
 from sqlalchemy import text
 
 from bench.support.seed_cases import convert_all
-from chassis.db.database import Database
+from chassis.db.database import Database, Session
 from cli.upgrade.encrypt_forms import EncryptForms
 from cli.upgrade.encrypt_texts import EncryptTexts
 from services.cases.core.forms import loader as forms
+from services.cases.core.forms import store
 from services.cases.core.texts import entries
 from services.cases.core.texts import loader as texts
 from services.cases.core.texts.tokenizer import tokenize
@@ -36,6 +37,12 @@ def encrypt_plaintext(database: Database) -> None:
     """Encrypt what a test has inserted by SQL, which the service cannot read otherwise."""
     convert_all(EncryptForms(database, KEYS))
     convert_all(EncryptTexts(database, KEYS))
+
+
+def encrypt_forms_in(session: Session) -> None:
+    """Encrypt the forms that a test has inserted in a transaction which it will roll back."""
+    rows = session.execute(text("SELECT number, CAST(form AS text) FROM cases WHERE form IS NOT NULL"))
+    store.save(session, CIPHERS.forms, {number: store.Plain(form) for number, form in rows})
 
 
 def store_plain_form(database: Database, number: str) -> None:

@@ -50,3 +50,10 @@ def _read_rating(environment: Mapping[str, str]) -> Iterator[tuple[str, object]]
                 for column in table.columns:
                     if (value := codec.read(table, row, column)) is not None:
                         yield f"{table.name}.{column} {table.get_key(row)}", value
+
+
+def count_plain_texts(session: Session) -> int:
+    """Count the rows of `cases` with a typed text that is not encrypted."""
+    rows = ["case_history WHERE has_plain_text(note, details)"]
+    rows += [f"{column.table} WHERE {column.column} NOT IN ('', '{loader.MARKER}')" for column in loader.COLUMNS]
+    return sum(session.execute(text(f"SELECT count(*) FROM {each}")).scalar_one() for each in rows)

@@ -78,6 +78,6 @@ def allow_encrypted_forms(session: Session) -> None:
     session.exec_driver_sql(
         "CREATE TABLE case_forms (id uuid PRIMARY KEY, key text NOT NULL UNIQUE, content bytea, request bytea);"
         " CREATE TABLE case_texts (key text PRIMARY KEY, number text NOT NULL, content bytea);"
-        " ALTER TABLE cases ALTER form DROP NOT NULL, ADD held_licence text,"
+        " ALTER TABLE cases ALTER form DROP NOT NULL, ALTER request_digest SET DEFAULT '', ADD held_licence text,"
         " ADD promised_extension integer NOT NULL DEFAULT 0, ADD statutory_extension integer NOT NULL DEFAULT 0"
     )

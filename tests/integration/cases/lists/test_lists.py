@@ -14,6 +14,7 @@ from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases import personal_data_export
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.core import bulk_store
 from services.cases.core.handling import notes
 from services.cases.core.texts.note_index import index_notes
 from services.cases.core.texts.tokenizer import tokenize
@@ -22,6 +23,7 @@ from services.cases.filing.application_payload import Application
 from services.cases.integrations.subscriptions import queries as subscription_queries
 from services.cases.lists import export, person_search, queries, worklist
 from tests.support.cases.driver import Driver
+from tests.support.cases.plaintext import encrypt_plaintext
 from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS
@@ -65,6 +67,7 @@ def fill(database, department, count):
     values = {"department": department, "other": OTHER, "me": OFFICER.subject, "count": count, "versions": versions}
     with database.transaction() as session:
         session.execute(text(FILL), values)
+    encrypt_plaintext(database)
 
 
 @pytest.fixture
@@ -398,12 +401,15 @@ def test_an_export_file_ends_where_the_next_one_begins(cases_database, monkeypat
 def test_existing_notes_are_indexed_by_a_backfill(cases_database, listed):
     number = listed()[5]["number"]
     with cases_database.transaction() as session:
-        session.execute(
-            text(
-                "INSERT INTO case_notes (number, at, author, role, text) VALUES (:n, now(), 'x', 'clerk', '旧的备注')"
-            ),
-            {"n": number},
-        )
+        note = {
+            "number": number,
+            "at": datetime.now(UTC),
+            "author": "x",
+            "role": "clerk",
+            "department": None,
+            "text": "旧的备注",
+        }
+        bulk_store.add_notes(transaction(session), [note])
         assert index_notes(session, CIPHERS, 10) > 0
         assert index_notes(session, CIPHERS, 10) == 0
     assert [case["number"] for case in listed(q="备注")] == [number]

@@ -17,6 +17,7 @@ from services.cases.lists.my_cases import commands as offers
 from services.cases.lists.my_cases import queries
 from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import CLERK, NOW, OFFICER, Driver
+from tests.support.cases.plaintext import encrypt_plaintext
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_invoice_number
@@ -166,6 +167,7 @@ def test_a_thousand_cases_cost_as_many_queries_as_one(person, cases_database):
         person.overview(age=70)
         person.by_state()
     person.run(FILL, count=1000)
+    encrypt_plaintext(cases_database)
     with counting(cases_database) as many:
         overview, own = person.overview(age=70), person.by_state()
     assert len(many) == len(few)

@@ -97,7 +97,7 @@ EXEMPT = {
         "recently.key": "SHA-256",
     },
     "cases": {
-        "cases.request_digest": "SHA-256, until it moves into `case_forms.request`",
+        "cases.request_digest": "empty: an upgrade moves it into `case_forms.request`",
         "item_versions.digest": "SHA-256",
         "city_pictures.content": "the logo and the home page's picture, which are public",
         "guide_imports.content": "a list of service guides, which are public",
