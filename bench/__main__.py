@@ -21,7 +21,7 @@ from psycopg2.extras import wait_select
 from bench import large_database
 from bench.parts.demo_platform import report_cost, report_figures, report_hall, report_platform, report_records
 from bench.parts.rules import report_rules
-from bench.parts.scalability import report_guides, report_history, report_ratings, report_scale
+from bench.parts.scalability import report_guides, report_history, report_ratings, report_scale, report_upgrade
 from bench.parts.sizing import report_size
 from bench.released.compare import ROUNDS, report_released
 from bench.released.measurements import MEASURES
@@ -36,7 +36,7 @@ def main() -> None:
     parser.add_argument("parts", nargs="*", help=f"only these parts: {', '.join(PARTS)}")
     parser.add_argument("--rounds", type=int, default=ROUNDS, help="the rounds of `released` and `start` (%(default)s)")
     parser.add_argument(
-        "--cases", type=int, default=large_database.MANY, help="how many cases `scale` has (%(default)s)"
+        "--cases", type=int, default=large_database.MANY, help="the cases of `scale` and `upgrade` (%(default)s)"
     )
     parser.add_argument(
         "--only", choices=MEASURES, action="append", help="measure only this in `released`; may be repeated"
@@ -51,7 +51,7 @@ def main() -> None:
         parser.error(f"no such part: {', '.join(sorted(unknown))}")
     if arguments.rounds < 1:
         parser.error("at least one round is needed")
-    if arguments.cases < large_database.FEW:
+    if "scale" in parts and arguments.cases < large_database.FEW:
         parser.error(f"at least {large_database.FEW} cases are needed")
     if arguments.guides and not arguments.guides.is_file():
         parser.error(f"no such file: {arguments.guides}")
@@ -59,6 +59,7 @@ def main() -> None:
         "start": partial(report_start, port=PORT, rounds=arguments.rounds),
         "guides": partial(report_guides, guides=arguments.guides),
         "scale": partial(report_scale, cases=arguments.cases),
+        "upgrade": partial(report_upgrade, cases=arguments.cases),
         "released": partial(
             report_released, port=PORT, rounds=arguments.rounds, only=arguments.only, against=arguments.against
         ),
@@ -82,6 +83,7 @@ PARTS: dict[str, Callable[[Table, Path], None]] = {
     "start": partial(report_start, port=PORT),
     "platform": report_platform,
     "scale": report_scale,
+    "upgrade": report_upgrade,
     "history": report_history,
     "guides": report_guides,
     "ratings": report_ratings,
@@ -93,10 +95,10 @@ PARTS: dict[str, Callable[[Table, Path], None]] = {
     "released": partial(report_released, port=PORT),
 }
 
-ON_REQUEST = {"figures", "history", "cost", "size", "start", "released"}
+ON_REQUEST = {"figures", "history", "cost", "size", "start", "released", "upgrade"}
 """The parts that are measured only if they are named. `figures` is a short selection, `cost` shows where time goes,
 `size` is for `onehall size`, `start` downloads all packages again, and `released` sets up another release. `history`
-is included in `scale`."""
+is included in `scale`. `upgrade` takes up to an hour."""
 
 
 if __name__ == "__main__":

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
-from bench import large_database, long_history, many_guides, rating_statistics
-from bench.support.platforms import PORT
+from bench import large_database, long_history, many_guides, rating_statistics, upgrade_time
+from bench.support.platforms import PORT, start_servers
 from bench.support.results_table import Result, Table
 from tests.support.servers.platforms import fresh
 
@@ -27,6 +27,20 @@ def report_guides(table: Table, state: Path, guides: Path | None = None) -> None
 
 def report_ratings(table: Table, state: Path) -> None:
     table.fill("a million ratings", 1800, lambda: rating_results(state))
+
+
+def report_upgrade(table: Table, state: Path, cases: int = large_database.MANY) -> None:
+    table.fill(f"the upgrade of {cases:,} cases", 3 * 3600, lambda: upgrade_results(state, cases))
+
+
+def upgrade_results(state: Path, cases: int) -> Iterator[Result]:
+    with fresh(state / "bench", PORT) as platform:
+        start_servers(platform)
+        measured = upgrade_time.measure(platform, cases)
+    yield Result.at_most(
+        f"the upgrade of {cases:,} plain cases, seconds", measured.seconds, upgrade_time.MAX_SECONDS, "{:,.0f}"
+    )
+    yield Result.at_most("its peak memory, MB", measured.megabytes, None, "{:,.0f}")
 
 
 def scale_results(state: Path, cases: int) -> Iterator[Result]:
