@@ -27,6 +27,7 @@ from cli.commands import key_verify
 from cli.common.settings_and_databases import operator_settings
 from cli.upgrade.status import Status, read_status
 from services.cases.encrypted_columns import OF_CASES_KEY, OF_WEBHOOK_KEY
+from services.identity.core.encryption import Cipher as IdentityCipher
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
 
 _SAMPLE_SIZE: Final = 20
@@ -93,6 +94,8 @@ def require_usable() -> None:
 
 def _cipher_of(kind: KeyKind, purpose: str) -> DataCipher:
     key, other_key = key_ids.require_keys(os.environ, kind)
+    if kind == "cookie":
+        return IdentityCipher(key, purpose, other_key)
     return DataCipher(key, purpose, other_key)
 
 
