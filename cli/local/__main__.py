@@ -109,7 +109,7 @@ def _running(state: Path) -> Platform | None:
 @_of_platform
 def up(platform: Platform) -> None:
     """Start the platform in the background. Return when all works."""
-    if platform.is_running():
+    if platform.is_running() and not platform.upgrade.is_needed():
         print_line("already running; checking that all of it works")
         # warn now, for people who do not wait for the end. `_warn_of_settings` is called again at the end, where people
         # look

@@ -135,7 +135,7 @@ class Platform:
         return all_programs(self.state, self.ports, self.replicas, self._given, is_demo=self.is_demo)
 
     @property
-    def _upgrade(self) -> LocalUpgrade:
+    def upgrade(self) -> LocalUpgrade:
         return LocalUpgrade(self)
 
     @property
@@ -183,8 +183,8 @@ class Platform:
 
     def migrate(self) -> None:
         """Upgrade the databases of an earlier release, and create the tables of new ones."""
-        if self._upgrade.is_needed():
-            self._upgrade.run()
+        if self.upgrade.is_needed():
+            self.upgrade.run()
         with self.stopwatch.phase("databases migrated"):
             self._run("migrate", ["chassis.migrate"], "the databases cannot be migrated; read {log}")
 
@@ -241,7 +241,8 @@ class Platform:
 
     def has_older_code(self) -> bool:
         """Whether a file that processes read at their start was changed after the platform was started."""
-        return _find_last_change() > self.state.settings.stat().st_mtime
+        # releases 0.1 and 0.2 have not written this file
+        return not self.state.settings.exists() or _find_last_change() > self.state.settings.stat().st_mtime
 
     def _values(self) -> set[tuple[str, str, str]]:
         return {(each.name, name, value) for each in self.programs for name, value in each.environment.items()}
@@ -279,8 +280,8 @@ class Platform:
         """Start supervisor if the platform does not run, and yield whether this was necessary. If the code in this
         context raises an error, stop what was started here."""
         with self.locked():
-            if self.is_running() and self._upgrade.is_needed() and self._runs_more_than_servers():
-                self._upgrade.check()
+            if self.is_running() and self.upgrade.is_needed() and self._runs_more_than_servers():
+                self.upgrade.check()
                 self.print_line("stopping for the upgrade")
                 self._supervisor.shut_down()
             begun_here = not self.is_running()
