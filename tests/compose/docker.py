@@ -67,6 +67,13 @@ class Compose:
         # Compose reports each container that it creates or waits for
         return "".join(each for each in lines if not each.lstrip().startswith("Container "))
 
+    def start_shell(self, line: str, log: Path) -> subprocess.Popen[bytes]:
+        """Start a line of the manual in a process group of its own."""
+        with log.open("wb") as output:
+            streams = {"stdin": subprocess.DEVNULL, "stdout": output, "stderr": output}
+            command = ["sh", "-c", line]
+            return subprocess.Popen(command, cwd=self._folder, env=self._environment, start_new_session=True, **streams)
+
     def call(self, *arguments: str) -> str:
         return self._run(["docker", "compose", *arguments]).stdout
 

@@ -46,9 +46,9 @@ ID_NUMBER = new_id_number()
 NOTE = "已电话核实住址"
 
 
-def copy_installation(folder: Path) -> None:
+def copy_installation(folder: Path, checkout: Path) -> None:
     """Give the operator a copy of Compose's files, so that the checkout gets no `.env`. Containers mount the copy."""
-    compose_images._copy_files(ROOT, folder, (ROOT / "docker-compose.yml").read_text())
+    compose_images._copy_files(checkout, folder, (checkout / "docker-compose.yml").read_text())
     shutil.copy(Path(__file__).with_name("own_ports.yml"), folder)
 
 
@@ -71,13 +71,13 @@ def new_key() -> str:
 
 
 class FirstHour:
-    def __init__(self, folder: Path, project_name: str) -> None:
+    def __init__(self, folder: Path, project_name: str, checkout: Path = ROOT) -> None:
         """The image `onehall:<project_name>` must exist."""
         self.folder = folder
         self.installation = folder / "installation"
         self.env_file = self.installation / ".env"
         self.composed = Compose(self.installation, project_name)
-        copy_installation(self.installation)
+        copy_installation(self.installation, checkout)
         self._shell("sh deploy/compose/settings.sh --write")
         self.variables = project.read_variables(self.env_file)
         assert self.base == BASE
@@ -106,6 +106,12 @@ class FirstHour:
     @property
     def base(self) -> str:
         return self.variables["ONEHALL_BASE_URL"]
+
+    def close(self) -> None:
+        self.citizen.close()
+        # pytest shows this only after a failure
+        print(self.composed.call("logs", "--tail", "20"))
+        self.composed.call("down", "--volumes", "--remove-orphans")
 
     def start(self) -> None:
         self._shell("sh deploy/compose/permissions.sh")
@@ -305,7 +311,8 @@ class FirstHour:
 
     def _require_unchanged_case(self) -> None:
         with self._signed_in() as (citizen, officer):
-            assert first_case.read(citizen, officer, self.case) == self.approved
+            found = first_case.read(citizen, officer, self.case)
+        assert found == self.approved, f"{found} is not {self.approved}"
 
     def back_up(self) -> None:
         output = self._shell("sh deploy/compose/backup.sh ../backup --keys ../keys")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -34,14 +33,11 @@ def project() -> Iterator[str]:
 def hour(tmp_path: Path, project: str) -> Iterator[FirstHour]:
     walkthrough = FirstHour(tmp_path, project)
     yield walkthrough
-    walkthrough.citizen.close()
-    # pytest shows this only after a failure
-    print(walkthrough.composed.call("logs", "--tail", "20"))
-    walkthrough.composed.call("down", "--volumes", "--remove-orphans")
+    walkthrough.close()
 
 
-def test_an_operators_first_hour(hour: FirstHour, capsys: pytest.CaptureFixture[str]) -> None:
-    steps = [
+def test_an_operators_first_hour(hour: FirstHour, take_steps) -> None:
+    take_steps(
         hour.start,
         hour.sign_the_operator_in,
         hour.update_the_clients,
@@ -63,9 +59,4 @@ def test_an_operators_first_hour(hour: FirstHour, capsys: pytest.CaptureFixture[
         hour.change_and_lose_data,
         hour.restore,
         hour.run_doctor,
-    ]
-    begun = time.monotonic()
-    for step in steps:
-        with capsys.disabled():
-            print(f"[{time.monotonic() - begun:4.0f} s] {step.__name__}", flush=True)
-        step()
+    )

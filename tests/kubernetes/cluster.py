@@ -120,7 +120,7 @@ def _running(binary: Path, flags: dict[str, object], folder: Path) -> Iterator[N
 
 @contextmanager
 def _nodes(client: httpx2.Client) -> Iterator[None]:
-    """Do what nodes do, until the block ends: every pod runs and is ready, and a pod of a job ends well."""
+    """Do what nodes do, until the block ends: every pod runs and is ready, and a job ends well unless it sleeps."""
     stopped = threading.Event()
 
     def work() -> None:
@@ -144,8 +144,9 @@ def _run(client: httpx2.Client, pod: dict[str, dict[str, object]]) -> None:
         client.request("DELETE", url, json={"gracePeriodSeconds": 0})
     elif pod["status"].get("phase") == "Pending":
         is_of_job = any(owner["kind"] == "Job" for owner in about.get("ownerReferences", ()))  # type: ignore[attr-defined]
+        ends = is_of_job and "sleep" not in pod["spec"]["containers"][0].get("command", ())  # type: ignore[index]
         now = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
-        ready = {"type": "Ready", "status": str(not is_of_job), "lastTransitionTime": now}
-        status = {"phase": "Succeeded" if is_of_job else "Running", "startTime": now, "conditions": [ready]}
+        ready = {"type": "Ready", "status": str(not ends), "lastTransitionTime": now}
+        status = {"phase": "Succeeded" if ends else "Running", "startTime": now, "conditions": [ready]}
         as_patch = {"Content-Type": "application/merge-patch+json"}
         client.patch(f"{url}/status", json={"status": status}, headers=as_patch)

@@ -5,9 +5,11 @@ from __future__ import annotations
 import json
 import os
 import re
-import shlex
+import shutil
 import subprocess
+from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 import yaml
@@ -22,11 +24,18 @@ pytestmark = [pytest.mark.long, pytest.mark.timeout(3_600)]
 
 GUIDE = (ROOT / "docs/operate/install/kubernetes.md").read_text()
 OWN_FILES = (ROOT / "deploy/k8s/examples/own-files.yaml").read_text()
-ROLLBACK_COMMANDS = re.findall(r"^kubectl .*", (ROOT / "docs/operate/install/upgrade.md").read_text(), re.MULTILINE)
 PREVIOUS, NEW = "a" * 64, "b" * 64
 """The digests of two images."""
 TIMEOUT = 600
 """In seconds."""
+IN_CONTAINERS = """
+case "$*" in
+*"upgrade --check"*) exit "${CHECK_CODE:-0}" ;;
+*"upgrade --status") exec echo "$STATUS" ;;
+*require-recent*) exec echo "time-$STATUS" ;;
+*" logs "*) exit ;;
+esac
+"""
 
 
 def overlay_in_the_guide() -> dict[str, object]:
@@ -49,59 +58,63 @@ def write_overlay(folder: Path, base: Path, digest: str) -> Path:
     return folder
 
 
-@pytest.fixture(scope="module")
-def kubernetes(tmp_path_factory):
-    """Environment variables with which commands reach a Kubernetes."""
-    with cluster(tmp_path_factory.mktemp("kubernetes"), binaries(STATE.resolve() / "kubernetes")) as environment:
-        yield os.environ | environment
+@pytest.fixture
+def kubernetes(tmp_path: Path) -> Iterator[dict[str, str]]:
+    """Environment variables with which commands reach a Kubernetes. No container runs there, so the commands that need
+    one get a fixed response."""
+    with cluster(tmp_path, binaries(STATE.resolve() / "kubernetes")) as environment:
+        real = shutil.which("kubectl", path=environment["PATH"])
+        (tmp_path / "bin").mkdir()
+        (tmp_path / "bin/kubectl").write_text(f'#!/bin/sh\n{IN_CONTAINERS}\nexec {real} "$@"\n')
+        (tmp_path / "bin/kubectl").chmod(0o755)
+        yield os.environ | environment | {"PATH": f"{tmp_path / 'bin'}:{environment['PATH']}"}
 
 
-@pytest.mark.parametrize("options", [[], ["--stop"]], ids=["rolling", "stopped"])
-def test_the_previous_release_is_upgraded_by_one_command_and_can_be_rolled_back(options, kubernetes, tmp_path):
-    commit = RELEASED[-1]
+def digest_of(pod: dict[str, Any]) -> str:
+    return pod["containers"][0]["image"].rpartition(":")[2]
 
-    def run(*command: str | Path) -> str:
+
+def test_the_previous_release_is_upgraded_by_one_command_and_applied_again(kubernetes, tmp_path):
+    def run(*command: str | Path, code: int = 0, **variables: str) -> str:
+        environment = kubernetes | variables
         done = subprocess.run(
-            command, cwd=ROOT, env=kubernetes, capture_output=True, text=True, timeout=TIMEOUT, check=False
+            command, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=TIMEOUT, check=False
         )
-        assert done.returncode == 0, done.stdout + done.stderr
+        assert done.returncode == code, done.stdout + done.stderr
         return done.stdout
 
-    archive = subprocess.run(["git", "archive", commit, "deploy/k8s"], cwd=ROOT, capture_output=True, check=True)
+    def read_specs(kind: str) -> dict[str, Any]:
+        listed = json.loads(run("kubectl", "-n", "onehall", "get", kind, "-o", "json"))["items"]
+        return {each["metadata"]["name"]: each["spec"] for each in listed}
+
+    def require_running(digest: str) -> None:
+        deployments = read_specs("deployments")
+        assert [name for name, spec in deployments.items() if not spec["replicas"]] == ["seals-cases"]
+        assert {digest_of(spec["template"]["spec"]) for spec in deployments.values()} == {digest}
+
+    archive = subprocess.run(["git", "archive", RELEASED[-1], "deploy/k8s"], cwd=ROOT, capture_output=True, check=True)
     # `tarfile` of Debian 12's Python has no extraction filters, and newer ones warn without them
     subprocess.run(["tar", "-x"], input=archive.stdout, cwd=tmp_path, check=True)
-    previous = write_overlay(tmp_path / "former", tmp_path / "deploy" / "k8s" / "base", PREVIOUS)
-    new = write_overlay(tmp_path / "new", ROOT / "deploy" / "k8s" / "base", NEW)
-    try:
-        run("kubectl", "apply", "-k", previous)
-        run("kubectl", "-n", "onehall", "rollout", "status", "deployment", "--timeout=5m")
-        # the second time, all steps are done again, which does no harm
-        for _ in range(2):
-            assert run("sh", "deploy/k8s/upgrade.sh", new, *options).rstrip().endswith("(docs/operate/run/runbook.md).")
-        deployed = json.loads(run("kubectl", "-n", "onehall", "get", "deployments", "-o", "json"))["items"]
-        idle = [deployment["metadata"]["name"] for deployment in deployed if not deployment["spec"]["replicas"]]
-        assert idle == ["seals-cases"]
-        templates = {each["metadata"]["name"]: each["spec"]["template"]["spec"] for each in deployed}
-        assert {each["containers"][0]["image"].rpartition(":")[2] for each in templates.values()} == {NEW}
-        there = {
-            each.partition("/")[2]
-            for each in run("kubectl", "-n", "onehall", "get", "configmaps", "-o", "name").split()
-        }
-        for template in templates.values():
-            own = next(volume for volume in template["volumes"] if volume["name"] == "own-files")
-            assert own["configMap"]["name"] in there, "a pod with a file that is not there does not start"
+    previous = write_overlay(tmp_path / "previous", tmp_path / "deploy/k8s/base", PREVIOUS)
+    new = write_overlay(tmp_path / "new", ROOT / "deploy/k8s/base", NEW)
+    run("kubectl", "apply", "-k", previous)
+    run("kubectl", "-n", "onehall", "rollout", "status", "deployment", "--timeout=5m")
 
-        migrated = run("kubectl", "-n", "onehall", "get", "job", "migrate", "-o", "jsonpath={.metadata.uid}")
-        assert len(ROLLBACK_COMMANDS) == 3
-        for command in ROLLBACK_COMMANDS:
-            run(*shlex.split(command.replace("OVERLAY", str(previous))))
-        described = run("kubectl", "kustomize", previous)
-        known = {each["metadata"]["name"] for each in yaml.safe_load_all(described) if each["kind"] == "Deployment"}
-        deployed = json.loads(run("kubectl", "-n", "onehall", "get", "deployments", "-o", "json"))["items"]
-        images = {
-            each["metadata"]["name"]: each["spec"]["template"]["spec"]["containers"][0]["image"] for each in deployed
-        }
-        assert {images[name].rpartition(":")[2] for name in known} == {PREVIOUS}
-        assert run("kubectl", "-n", "onehall", "get", "job", "migrate", "-o", "jsonpath={.metadata.uid}") == migrated
-    finally:
-        run("kubectl", "delete", "namespace", "onehall")
+    before = {kind: read_specs(kind) for kind in ("deployments", "cronjobs", "jobs", "networkpolicies")}
+    run("sh", "deploy/k8s/upgrade.sh", new, code=1, CHECK_CODE="1")
+    assert {kind: read_specs(kind) for kind in before} == before, "a refusal changes nothing"
+
+    for status in ("due", "begun"):
+        assert "recover the databases to time-due." in run("sh", "deploy/k8s/upgrade.sh", new, STATUS=status)
+        require_running(NEW)
+    jobs = read_specs("jobs")
+    assert jobs.keys() == {"migrate", "upgrade"}
+    assert "activeDeadlineSeconds" not in jobs["upgrade"]
+    pod = jobs["upgrade"]["template"]["spec"]
+    assert digest_of(pod) == NEW
+    own_files = next(volume["configMap"]["name"] for volume in pod["volumes"] if volume["name"] == "own-files")
+    run("kubectl", "-n", "onehall", "get", "configmap", own_files)
+
+    run("kubectl", "-n", "onehall", "delete", "job", "migrate")
+    run("kubectl", "apply", "-k", previous)
+    require_running(PREVIOUS)
