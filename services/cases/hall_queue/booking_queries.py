@@ -12,10 +12,10 @@ from chassis.domain.responses.bookings import (
     BookingDetail,
     FreeTimes,
     OwnBooking,
-    Principal,
 )
 from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts.actors import OWN_CLIENTS
+from onehall.contracts.authorization import Principal
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.core import draft_access
 from services.cases.core import store as cases

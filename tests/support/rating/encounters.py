@@ -4,6 +4,7 @@ with which encounters are rated."""
 import uuid
 from datetime import UTC, datetime
 from itertools import count
+from typing import Any
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
@@ -11,6 +12,7 @@ from onehall.contracts.events import EVENT_OF_TYPE
 from services.rating.encounters import commands, queries
 from services.rating.encounters.coercion_flags import Origin
 from services.rating.encounters.invitations import invite_to_rate, wait_for_decision
+from services.rating.transaction import Transaction
 from tests.support.rating.transactions import rating_transaction
 
 MORNING = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
@@ -19,7 +21,7 @@ HALL = "civic-centre"
 SERIAL = count(1)
 
 
-def rate_closing(tx, facts, score=5, comment=None):
+def rate_closing(tx: Transaction, facts: dict[str, Any], score: int = 5, comment: str | None = None) -> dict[str, Any]:
     """Rate the closing of the case with these facts, which was closed on the web in its fourth entry."""
     closing = {"sequence": 4, "event": "case.closed", "at": tx.now.isoformat(), "channel": "web", "hall": None}
     shown = facts | {"is_by_code": False, "encounters": [closing]}
