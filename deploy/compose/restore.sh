@@ -195,7 +195,7 @@ start_platform() {
 # The data may be of an older release. It needs no new backup, and the next backup copies the keys
 upgrade_restored_data() {
 	status=$(onehall upgrade --status)
-	[ "$status" = current ] || in_container sh onehall -c 'printenv | onehall upgrade --keys-copy -' ||
+	[ "$status" = current ] || in_container sh onehall -c 'printenv | onehall upgrade --keys -' ||
 		fail "the data is restored, but not upgraded. Fix the cause, and run: sh deploy/compose/upgrade.sh BACKUPS --keys KEYS"
 }
 

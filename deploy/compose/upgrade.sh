@@ -52,7 +52,7 @@ check() {
 	if [ "$status" = due ]; then
 		if [ -n "$backups" ]; then require_room_for_backup; else require_recent_backup >/dev/null; fi
 	fi
-	onehall upgrade --check --keys-copy - --free-bytes $((free_for_databases * 1024)) <"$key_copy"
+	onehall upgrade --check --keys - --free-bytes $((free_for_databases * 1024)) <"$key_copy"
 }
 
 # The containers stay until the backup is made, so that the previous release can start again if that fails
@@ -88,7 +88,7 @@ convert() {
 	echo "4/5 Converting the data"
 	remove_containers
 	start_postgres
-	onehall upgrade --keys-copy - <"$key_copy"
+	onehall upgrade --keys - <"$key_copy"
 }
 
 start() {

@@ -57,7 +57,7 @@ check() {
 		kube get pods -l job-name=upgrade-check -o 'jsonpath={..state.waiting.message}{"\n"}' >&2
 		fail "the new image does not start. Check its name, and the Secrets of deploy/k8s/secrets.yaml"
 	fi
-	in_check_pod onehall upgrade --check ${key_copy:+--keys-copy -} ${free_bytes:+--free-bytes "$free_bytes"} <"${key_copy:-/dev/null}"
+	in_check_pod onehall upgrade --check ${key_copy:+--keys -} ${free_bytes:+--free-bytes "$free_bytes"} <"${key_copy:-/dev/null}"
 	status=$(in_check_pod onehall upgrade --status)
 	[ "$status" != due ] || require_recent_backup >/dev/null
 }
@@ -89,7 +89,7 @@ convert() {
 		{"op": "remove", "path": "/spec/activeDeadlineSeconds"},
 		{"op": "replace", "path": "/spec/ttlSecondsAfterFinished", "value": 86400},
 		{"op": "replace", "path": "/spec/template/spec/containers/0/command",
-			"value": ["sh", "-c", "printenv | onehall upgrade --keys-copy -"]}'
+			"value": ["sh", "-c", "printenv | onehall upgrade --keys -"]}'
 	has_shown_log=
 	for _ in $(seq $max_polls); do
 		follow_job

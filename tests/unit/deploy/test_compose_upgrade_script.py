@@ -15,14 +15,14 @@ from tests.support.repository import ROOT
 DOCKER = """
 echo "$*" >>"$STAND_IN/calls"
 case "$*" in
-*"onehall upgrade --keys-copy -") echo begun >"$STAND_IN/status" ;;
+*"onehall upgrade --keys -") echo begun >"$STAND_IN/status" ;;
 esac
 case "$*" in
 *"$FAILS_AT"*) exit 1 ;;
 *"$KILLED_AT"*) kill -KILL 0 ;;
 *"upgrade --check"*) cat >"$STAND_IN/checked-keys" ;;
 *"upgrade --status") cat "$STAND_IN/status" ;;
-*"onehall upgrade --keys-copy -") echo current >"$STAND_IN/status" ;;
+*"onehall upgrade --keys -") echo current >"$STAND_IN/status" ;;
 *sha256sum) sha256sum ;;
 *pg_database_size*) echo "$DATABASE_KILOBYTES" ;;
 *"--entrypoint du"*) echo 0 ;;
@@ -38,7 +38,7 @@ cp "$STAND_IN/status" "$1/data"
 touch "$1/moment"
 """
 CHECK, STOP, BACK_UP = "upgrade --check", "compose stop gateway", "back up"
-REMOVE, CONVERT, START = "compose down", "onehall upgrade --keys-copy", "up --wait --remove-orphans"
+REMOVE, CONVERT, START = "compose down", "onehall upgrade --keys", "up --wait --remove-orphans"
 STEPS = [CHECK, STOP, BACK_UP, REMOVE, CONVERT, START]
 
 
