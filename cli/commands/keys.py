@@ -293,7 +293,7 @@ def _keys_of_cases() -> dict[KeyKind, tuple[str, str | None]]:
         return {}
     if missing := [key_name(name) for name, keys in known.items() if keys is None]:
         raise click.ClickException(f"nothing was changed: {' and '.join(missing)} is missing")
-    usable = {name: keys for name, keys in known.items() if keys}
+    usable: dict[KeyKind, tuple[str, str | None]] = {name: keys for name, keys in known.items() if keys}
     for name, keys in usable.items():
         try:
             cipher_under(keys, name)

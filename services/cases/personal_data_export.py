@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from sqlalchemy import JSON, literal_column, select
+from sqlalchemy import JSON, Text, literal_column, select
 
 from chassis.domain.case_record import Grounds
 from chassis.domain.responses.offers import OfferView
@@ -135,7 +135,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     rows = store.list_cases(tx.session, {"applicant": tx.actor.subject}, before=before, limit=size + 1)
     numbers = [case.number for case in rows[:size]]
     cases = store.cases.c
-    form = literal_column(form_loader.of_case()).label("form")
+    form = literal_column(form_loader.of_case(), Text).label("form")
     with_notice = literal_column(NOTICES_OF_CASE, JSON).label("notices")
     columns = select(cases.number, form, cases.for_whom, with_notice)
     stored = {row.number: row for row in tx.session.execute(columns.where(cases.number.in_(numbers)))}
