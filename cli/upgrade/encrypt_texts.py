@@ -39,9 +39,11 @@ class EncryptTexts(EncryptingConversion):
     def _convert_entries(self, session: Session, rows: Rows) -> None:
         cipher = ciphers_of(self.key).texts
         store.save(session, cipher, store.collect_entry_texts([row._asdict() for row in rows]))
-        plain = {(row.number, row.sequence): entries.Content(row.note, row.details) for row in rows}
-        taken = {"numbers": [row.number for row in rows], "sequences": [row.sequence for row in rows]}
-        for saved in session.execute(_MASK_ENTRIES, taken):
+        plain = {}
+        for row in rows:
+            plain[row.number, row.sequence] = entries.Content(row.note, row.details)
+        numbers, sequences = zip(*plain, strict=True)
+        for saved in session.execute(_MASK_ENTRIES, {"numbers": list(numbers), "sequences": list(sequences)}):
             if entries.restore(cipher, saved.note, saved.details, saved.texts) != plain[saved.number, saved.sequence]:
                 raise ReadBackFailed(entries.key_of(saved.number, saved.sequence))
 

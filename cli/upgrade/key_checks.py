@@ -23,7 +23,7 @@ from chassis.db.key_rotation import EncryptedColumn
 from chassis.keys import store
 from chassis.keys.settings import LostKeySettings
 from chassis.keys.store import KnownKey
-from cli.commands import key_verify
+from cli.common import key_copies
 from cli.common.settings_and_databases import operator_settings
 from cli.upgrade.status import Status, read_status
 from services.cases.encrypted_columns import OF_CASES_KEY, OF_WEBHOOK_KEY
@@ -54,7 +54,7 @@ def require_right(urls: Mapping[str, str], copy: Path | None) -> set[KeyRef]:
     # these include all keys that the data needs, or the checks above would have failed
     configured = key_ids.find_configured(os.environ)
     if copy:
-        key_verify.require_in_copy(configured, copy)
+        key_copies.require_in_copy(configured, copy)
         return configured
     # `onehall up` asks nothing, and says where the keys of a local platform are
     if operator_settings().environment != "local" and read_status(urls) is not Status.CURRENT:
@@ -69,7 +69,7 @@ def record_keys(databases: Mapping[str, Database], verified: set[KeyRef]) -> Non
             store.declare_lost(session, _list_lost())
             store.claim(session, service, key_ids.key_id(os.environ[variable_of(service)]))
     if verified:
-        key_verify.save_verified(verified)
+        key_copies.save_verified(verified)
 
 
 def _list_lost() -> list[str]:

@@ -171,7 +171,8 @@ def test_an_upgrade_rewrites_what_had_plaintext_and_the_doctor_asks_for_a_new_ba
     file = find_file()
     monkeypatch.setenv("ONEHALL_RATING_KEY", OF_RATING)
     city.sql("INSERT INTO conversions (name) VALUES ('encrypt-ratings')", city.rating)
-    run_conversions({"cases": city.cases, "rating": city.rating})
+    monkeypatch.setattr("cli.upgrade.runner.CONVERSIONS", [EncryptRatings])
+    run_conversions({"rating": city.rating})
     rewrite_marked_tables(city.rating.url)
     assert find_file() != file
     now = datetime.now(UTC)

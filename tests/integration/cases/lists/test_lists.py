@@ -14,7 +14,6 @@ from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases import personal_data_export
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.core import bulk_store
 from services.cases.core.handling import notes
 from services.cases.core.texts.note_index import index_notes
 from services.cases.core.texts.tokenizer import tokenize
@@ -401,15 +400,8 @@ def test_an_export_file_ends_where_the_next_one_begins(cases_database, monkeypat
 def test_existing_notes_are_indexed_by_a_backfill(cases_database, listed):
     number = listed()[5]["number"]
     with cases_database.transaction() as session:
-        note = {
-            "number": number,
-            "at": datetime.now(UTC),
-            "author": "x",
-            "role": "clerk",
-            "department": None,
-            "text": "旧的备注",
-        }
-        bulk_store.add_notes(transaction(session), [note])
+        notes.add_note(transaction(session, OFFICER), number, "旧的备注")
+        session.execute(text("UPDATE case_notes SET words = NULL WHERE number = :n"), {"n": number})
         assert index_notes(session, CIPHERS, 10) > 0
         assert index_notes(session, CIPHERS, 10) == 0
     assert [case["number"] for case in listed(q="备注")] == [number]
