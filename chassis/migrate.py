@@ -71,8 +71,8 @@ def create(service: str) -> None:
         # an interrupted first migration leaves this table, without a row
         cursor.execute("DROP TABLE IF EXISTS alembic_version")
         cursor.execute((_versions(service).parent / "newest.sql").read_text(encoding="utf-8"))
-        if service in release.GATED_SERVICES:
-            # no earlier release has ever used this database
+        if service == "cases":
+            # a new platform needs no upgrade to this release
             cursor.execute("INSERT INTO finished_releases (version) VALUES (%s)", (release.VERSION,))
         if service in topology.publishers():
             cursor.execute("SELECT (now() AT TIME ZONE 'UTC')::date")

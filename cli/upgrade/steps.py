@@ -70,7 +70,7 @@ def publish_catalogue(database: Database) -> None:
     with database.transaction() as session:
         cache.seed_shipped(session)
     try:
-        document_links.publish_links()
+        document_links.publish_links(database)
     except click.ClickException as error:
         # these services keep their published version, and an editor can correct them only on a running platform
         click.echo(error.format_message(), err=True)

@@ -130,7 +130,6 @@ TABLES: Final[Tables] = {
     "client_assertions": NotPersonal(),
     "clients": NotPersonal(),
     "dpop_proofs": NotPersonal(),
-    "finished_releases": NotPersonal(),
     "first_operator_links": NotPersonal(),
     "former_signing_keys": NotPersonal(),
     "initial_access_tokens": NotPersonal(),

@@ -71,7 +71,6 @@ TABLES: Final[Tables] = {
     "converted_tables": NotPersonal(),
     "encryption_keys": NotPersonal(),
     "figures": NotPersonal(),
-    "finished_releases": NotPersonal(),
     "matter_staff": NotPersonal(staff="subject"),
     "next_figures": NotPersonal(),
     "place_batches": NotPersonal(),

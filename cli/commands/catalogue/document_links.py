@@ -9,6 +9,7 @@ from typing import Any
 
 import click
 
+from chassis.db.database import Database
 from cli.commands.catalogue.link_sheet import SheetReader, list_type_names, write_sheet
 from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.i18n import translate
@@ -60,7 +61,7 @@ def link_documents(
             translate("use one of FILE, --json, --confirm-sure and --publish; --add-type needs FILE")
         )
     if publish:
-        publish_links()
+        publish_links(cases_database())
         return
     with cases_database().transaction() as session:
         links = store.load(session)
@@ -78,9 +79,9 @@ def link_documents(
         click.echo(write_sheet(rows, links), nl=False)
 
 
-def publish_links() -> None:
+def publish_links(database: Database) -> None:
     with Progress(translate("updating the services")):
-        result = commands.publish_all(cases_database())
+        result = commands.publish_all(database)
     click.echo(translate("{count:,} services updated").format(count=result["published"]))
     if result["refused"]:
         print_errors(f"{code}: {reason}" for code, reason in result["refused"].items())
@@ -98,7 +99,7 @@ def _save(decisions: list[Decision]) -> None:
     with cases_database().transaction() as session:
         commands.save_links(session, decisions, operator_actor().subject)
     click.echo(translate("{count:,} names decided").format(count=len(decisions)))
-    publish_links()
+    publish_links(cases_database())
 
 
 def _describe_part(part: Part, links: Links) -> dict[str, Any]:

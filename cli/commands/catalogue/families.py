@@ -113,4 +113,4 @@ def _to_record(row: FamilyRow, links: Links) -> Record:
 def _save(decisions: list[FamilyDecision]) -> None:
     with cases_database().transaction() as session:
         save_families(session, decisions, operator_actor().subject)
-    publish_links()
+    publish_links(cases_database())

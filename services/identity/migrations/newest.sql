@@ -376,11 +376,6 @@ CREATE TABLE failed_sign_ins (
     last_at timestamp with time zone NOT NULL
 );
 
-CREATE TABLE finished_releases (
-    version text NOT NULL,
-    finished_at timestamp with time zone DEFAULT now() NOT NULL
-);
-
 CREATE TABLE first_operator_links (
     code_hash text NOT NULL,
     expires_at timestamp with time zone NOT NULL
@@ -1010,9 +1005,6 @@ ALTER TABLE ONLY endpoints
 
 ALTER TABLE ONLY failed_sign_ins
     ADD CONSTRAINT failed_sign_ins_pkey PRIMARY KEY (account, method);
-
-ALTER TABLE ONLY finished_releases
-    ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
 
 ALTER TABLE ONLY first_operator_links
     ADD CONSTRAINT first_operator_links_pkey PRIMARY KEY (code_hash);

@@ -352,11 +352,6 @@ CREATE TABLE figures (
 )
 WITH (fillfactor='70');
 
-CREATE TABLE finished_releases (
-    version text NOT NULL,
-    finished_at timestamp with time zone DEFAULT now() NOT NULL
-);
-
 CREATE TABLE held_back_ratings (
     code_hash text NOT NULL,
     content bytea NOT NULL
@@ -844,9 +839,6 @@ ALTER TABLE ONLY encryption_keys
 
 ALTER TABLE ONLY figures
     ADD CONSTRAINT figures_pkey PRIMARY KEY (month, department, region, item, hall, "window", channel, is_anonymous);
-
-ALTER TABLE ONLY finished_releases
-    ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
 
 ALTER TABLE ONLY held_back_ratings
     ADD CONSTRAINT held_back_ratings_pkey PRIMARY KEY (code_hash);

@@ -8,7 +8,7 @@ from services.identity.core.tables import metadata
 
 CHASSIS = (
     *("history", "replays", "queue_positions", "rate_limits", "schedule", "recently"),
-    *("changes", "process_starts", "queue_dead_letters", "finished_releases"),
+    *("changes", "process_starts", "queue_dead_letters"),
     *("queue_requests", "dead_letter_listings", "conversions"),
 )
 
