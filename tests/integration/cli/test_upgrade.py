@@ -67,12 +67,13 @@ setattr(pkgutil.resolve_name(module), name, step_and_die)
 dispatch()
 """
 
-# times, random ids and ciphertexts differ from run to run
+# times, random ids and ciphertexts differ from run to run, and a rollback leaves a gap in the ids of `changes`
 STABLE_COLUMNS = """
     SELECT table_name, string_agg(
         CASE WHEN data_type IN ('bytea', 'uuid', 'timestamp with time zone') OR column_name = 'body'
         THEN quote_ident(column_name) || ' IS NULL' ELSE quote_ident(column_name) END, ', ' ORDER BY column_name)
-    FROM information_schema.columns WHERE table_schema = 'public' GROUP BY table_name
+    FROM information_schema.columns
+    WHERE table_schema = 'public' AND (table_name, column_name) <> ('changes', 'id') GROUP BY table_name
 """
 
 
