@@ -6,6 +6,7 @@ from __future__ import annotations
 import re
 from html import unescape
 from io import BytesIO
+from unittest.mock import ANY
 
 import pytest
 from pypdf import PdfReader
@@ -113,7 +114,7 @@ def test_only_somebody_who_has_not_accepted_can_be_invited_again():
     rpc.answers["identity.get_staff_member"] = MEMBER | {"is_invited": True}
     assert f"{ID}/invite" in gateway.get(f"/operator/staff/{ID}", headers=PAGE).text
     assert f"{BASE}/join/new-code" in gateway.post(f"/operator/staff/{ID}/invite", headers=POSTED).text
-    assert rpc.of("identity.invite_again") == [("s-1", ID)]
+    assert rpc.of("identity.invite_again") == [("s-1", ID, {"form_key": ANY})]
 
 
 @pytest.mark.slow
