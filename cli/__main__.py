@@ -80,7 +80,7 @@ TASKS = {
         "size": Entry("cli.sizing.command", "Say which machines a platform for so many people needs."),
         "offline": Entry("cli.offline.command", "Write all that a machine without the internet needs."),
         "bundle": Entry("cli.offline.command", "Another name for `offline`."),
-        "upgrade": Entry("cli.commands.upgrade", "Convert the stopped platform's databases to this release."),
+        "upgrade": Entry("cli.upgrade.command", "Convert the stopped platform's databases to this release."),
     },
 }
 COMMANDS = {name: entry for entries in TASKS.values() for name, entry in entries.items()}

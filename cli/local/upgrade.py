@@ -10,7 +10,7 @@ import shutil
 import subprocess
 import sys
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Final
+from typing import Final, Protocol
 
 import psycopg2
 
@@ -18,13 +18,10 @@ from chassis.util.durable_files import write_atomically
 from cli.commands.backups.file_restore import ASIDE_PREFIX
 from cli.common.i18n import translate
 from cli.local import database
-from cli.local.console import Failure
+from cli.local.console import Failure, LinePrinter, Stopwatch
 from cli.local.state import ROOT, State
 from cli.upgrade.status import Status, read_status
 from onehall.contracts.topology import SERVICES
-
-if TYPE_CHECKING:
-    from cli.local.platform import Platform
 
 _SUFFIX: Final = "-upgrade"
 
@@ -33,8 +30,26 @@ class BackupNeeded(Failure):
     """The user has to back up and upgrade by hand. The platform's own servers keep running for that."""
 
 
+class Upgradable(Protocol):
+    """What an upgrade needs of `Platform`."""
+
+    state: State
+    print_line: LinePrinter
+    stopwatch: Stopwatch
+
+    @property
+    def command_environment(self) -> dict[str, str]: ...
+
+    @property
+    def has_own_databases(self) -> bool: ...
+
+    def stop(self, name: str) -> None: ...
+
+    def start(self, name: str) -> None: ...
+
+
 class LocalUpgrade:
-    def __init__(self, platform: Platform) -> None:
+    def __init__(self, platform: Upgradable) -> None:
         self._platform = platform
         self._state = platform.state
         self._log = platform.state.log / "upgrade.log"
@@ -63,7 +78,7 @@ class LocalUpgrade:
             self._print_places()
 
     def _read_status(self) -> Status:
-        environment = self._platform.environment
+        environment = self._platform.command_environment
         return read_status({service: environment[f"ONEHALL_{service.upper()}_DATABASE_URL"] for service in SERVICES})
 
     def _copy_databases(self) -> None:

@@ -26,16 +26,17 @@ class Status(StrEnum):
 
 def read_status(urls: Mapping[str, str]) -> Status:
     """`urls` has the database of each service. An empty one needs no upgrade, because `chassis.migrate` creates it."""
-    schemas = [read_schema(service, url) for service, url in urls.items()]
-    existing = {schema.service: schema for schema in schemas if not schema.is_empty}
-    if any(UPGRADE in schema.pending for schema in schemas):
-        return Status.BEGUN
-    if not all(schema.is_current for schema in existing.values()):
-        return Status.DUE
-    # a release without a migration may still ship new items
-    if "cases" in existing and not _is_logged(urls["cases"]):
-        return Status.DUE
-    return Status.CURRENT
+    status = Status.CURRENT
+    for service, url in urls.items():
+        schema = read_schema(service, url)
+        if UPGRADE in schema.pending:
+            return Status.BEGUN
+        if schema.is_empty:
+            continue
+        # a release without a migration may still ship new items
+        if not schema.is_current or (service == "cases" and not _is_logged(url)):
+            status = Status.DUE
+    return status
 
 
 def _is_logged(url: str) -> bool:

@@ -1,4 +1,4 @@
-"""The command `onehall upgrade`. Its steps are in `cli.upgrade`."""
+"""The command `onehall upgrade`."""
 
 from __future__ import annotations
 
