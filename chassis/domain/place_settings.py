@@ -8,7 +8,7 @@ from typing import Annotated
 
 from pydantic import AfterValidator, Field
 
-from chassis.config.settings import Settings
+from chassis.config.settings import ProcessSettings
 
 
 def _require_places(file: Path) -> Path:
@@ -22,7 +22,7 @@ def _require_places(file: Path) -> Path:
 PlacesFile = Annotated[Path, AfterValidator(_require_places)]
 
 
-class PlaceSettings(Settings):
+class PlaceSettings(ProcessSettings):
     places_file: PlacesFile | None = Field(
         default=None,
         description=(
