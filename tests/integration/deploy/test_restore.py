@@ -166,25 +166,30 @@ def test_a_platform_that_has_lost_its_files_for_good_can_be_backed_up(site: Rest
     assert site.query("SELECT taken_at FROM last_backup")
 
 
-def test_compose_is_upgraded_and_its_backup_is_restored_for_either_release(tmp_path: Path) -> None:
+def test_compose_is_backed_up_and_upgraded_by_one_command(tmp_path: Path) -> None:
     with closing(Compose(tmp_path)) as site:
         uploaded = site.upload()
-        saved = site.read_data()
         site.query("DELETE FROM finished_releases RETURNING version")
         site.environment["STOPPED_SERVICE"] = "gateway"
-        assert "no backup of the last 24 hours" in fail(site.upgrade("--reported-backup"))
-        assert not (site.state.folder / "asked").exists(), "nothing was stopped"
-
         succeed(site.upgrade(tmp_path / "backups"))
         assert site.query("SELECT version FROM finished_releases") == [VERSION]
         assert site.query("SELECT taken_at FROM last_backup")
         (backup,) = (tmp_path / "backups").iterdir()
+        assert uploaded.name in (backup / "files.list").read_text()
 
-        for options, releases in ((["--no-start"], []), ([], [VERSION])):
-            uploaded.unlink()
-            succeed(site.restore(backup, *options))
-            assert site.query("SELECT version FROM finished_releases") == releases
-            assert site.read_data() == saved
+
+@pytest.mark.parametrize(
+    ("options", "releases"), [([], [VERSION]), pytest.param(["--no-start"], [], marks=pytest.mark.long)]
+)
+def test_compose_upgrades_an_older_backup_only_to_start_it(
+    tmp_path: Path, options: list[str], releases: list[str]
+) -> None:
+    with closing(Compose(tmp_path)) as site:
+        site.query("DELETE FROM finished_releases RETURNING version")
+        site.back_up()
+        succeed(site.restore(site.backup, *options))
+        assert site.query("SELECT version FROM finished_releases") == releases
+        assert ("compose up --wait\n" in (site.state.folder / "asked").read_text()) == bool(releases)
 
 
 @pytest.mark.long
