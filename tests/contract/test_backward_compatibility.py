@@ -48,6 +48,8 @@ DESCRIBED_AS_NULL = ("0.1/openapi", "0.2/openapi", "0.3/openapi")
 REMOVED_NAMES = {
     "departments.sample": {"ALL_WARNINGS", "APPROVALS"},
     "contracts.errors": {"PauseNotAvailable"},
+    # it only imported this name from `actors`, which still has it
+    "contracts.record_access": {"PAGE_CLIENTS"},
     "contracts.release": {"GATED_SERVICES", "PREVIOUS"},
 }
 """The deliberate breaks, which the changelog names. The sample no longer has to ask for an approval's warnings, and no
