@@ -10,7 +10,7 @@ from chassis.db.database import Session
 from chassis.util import clock
 from cli.upgrade.cases_conversion import CasesConversion
 from cli.upgrade.conversion import BATCH_SIZE, Batch, Conversion
-from onehall.contracts.actors import COMPANY_PREFIX
+from onehall.contracts.actors import is_company
 from services.cases.core import store as cases
 from services.cases.core.forms import loader as form_loader
 from services.cases.core.parties import stated_company
@@ -21,11 +21,11 @@ from services.identity.delegation.companies.announcement import announce
 _UNANNOUNCED: Final = text(
     "SELECT subject FROM companies WHERE subject > :after AND version = 0 ORDER BY subject LIMIT :most"
 )
-_OPEN_WITHOUT_CODE: Final = text(
+# no further conditions: the planner has no statistics of a new column, and would scan all cases for each batch
+_OPEN: Final = text(
     f"""
-    SELECT number, item, item_version, {form_loader.of_case()} AS form FROM cases
-    WHERE number > :after AND status = ANY (:open) AND stated_code IS NULL AND NOT starts_with(applicant, :prefix)
-    ORDER BY number LIMIT :most
+    SELECT number, item, item_version, applicant, stated_code, {form_loader.of_case()} AS form FROM cases
+    WHERE number > :after AND status = ANY (:open) ORDER BY number LIMIT :most
     """  # noqa: S608 - the names are our own
 )
 
@@ -52,13 +52,14 @@ class RecordCreditCodes(CasesConversion):
 
     @staticmethod
     def convert(tx: Transaction, cursor: str) -> Batch | None:
-        values = {"after": cursor, "open": list(OPEN), "prefix": COMPANY_PREFIX, "most": BATCH_SIZE}
-        rows = tx.session.execute(_OPEN_WITHOUT_CODE, values).all()
+        rows = tx.session.execute(_OPEN, {"after": cursor, "open": list(OPEN), "most": BATCH_SIZE}).all()
         if not rows:
             return None
         converted = 0
         unreadable = []
         for row in rows:
+            if row.stated_code or is_company(row.applicant):
+                continue
             answers = form_loader.read_or_none(tx.ciphers.forms, row.form)
             if answers is None:
                 unreadable.append(row.number)
