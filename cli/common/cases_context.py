@@ -15,11 +15,11 @@ from chassis.db.database import Database, Session
 from chassis.domain.calendars import published
 from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.domain.place_settings import PlaceSettings
-from chassis.domain.places import Places
 from cli.common import key_claims
 from onehall.contracts.actors import SYSTEM
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city.cache import LiveCity
+from services.cases.city.cross_region.city_directory import Places
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.deadlines import Escalation, Rules
@@ -42,12 +42,12 @@ def cases_transaction(database: Database, catalogue: Catalogue, now: datetime) -
 
 
 def claim_key(database: Database) -> None:
-    key_claims.claim(database, "cases", ids_of(_settings().cases_key, _settings().other_cases_key))
+    key_claims.claim(database, "cases", ids_of(casework_settings().cases_key, casework_settings().other_cases_key))
 
 
 def make_transaction(session: Session, catalogue: Catalogue, now: datetime) -> Transaction:
     """The caller has claimed the key."""
-    chosen = _settings()
+    chosen = casework_settings()
     other = chosen.other_cases_key
     return Transaction(
         session=session,
@@ -69,5 +69,5 @@ def load_places(session: Session) -> Places:
 
 
 @cache
-def _settings() -> CaseworkSettings:
+def casework_settings() -> CaseworkSettings:
     return settings.load(CaseworkSettings)

@@ -15,6 +15,7 @@ import click
 import pytest
 
 from cli.__main__ import dispatch
+from cli.common.cases_context import casework_settings
 from cli.common.settings_and_databases import operator_settings
 
 
@@ -29,6 +30,7 @@ def call_command(environment: Mapping[str, str], *arguments: str, is_terminal: b
             patch.setenv("COLUMNS", "250")
         patch.setattr(sys, "argv", ["onehall", *arguments])
         operator_settings.cache_clear()
+        casework_settings.cache_clear()
         try:
             dispatch()
         except SystemExit as end:
@@ -36,6 +38,7 @@ def call_command(environment: Mapping[str, str], *arguments: str, is_terminal: b
             code = 1 if isinstance(end.code, str) else int(end.code or 0)
         finally:
             operator_settings.cache_clear()
+            casework_settings.cache_clear()
     return code, _written(output), _written(errors)
 
 
