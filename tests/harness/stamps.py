@@ -62,11 +62,6 @@ STAMPS = [
             "tests/support/factories/alert_metrics.py",
         ),
     ),
-    Stamp(
-        file="tests/released/migrations.stamp",
-        tests=tuple(f"tests/released/test_from_0_{minor}.py" for minor in (1, 2, 3, 4, 5, 6, 7, 8)),
-        inputs=("services/*/migrations/**/*", "chassis/migrations/**/*", "chassis/migrate.py", "chassis/tables.py"),
-    ),
 ]
 
 

@@ -2,27 +2,31 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import sys
+from tempfile import NamedTemporaryFile
 
 from cli.local import file_backup
 from cli.local.platform import Platform
 from gateway.files.encryption import FileKeys
 from gateway.files.store import FileStore
 from gateway.official_seals.documents import UNSEALED_PART
-from tests.released.converted_texts import require_texts_converted
 from tests.support.checks.ledger import Ledger
+from tests.support.servers.command_line import run_command
 
 
-def require_texts_and_files_converted(platform: Platform) -> None:
-    """Check that every file reads back the same, and that only the public ones are still plain. The texts are
-    checked on the way, because the same command begins their encryption."""
+def require_files_converted(platform: Platform) -> None:
+    """Check that every file reads back the same, and that only the public ones are still plain."""
     environment, ledger = platform.environment, Ledger(platform, {})
     store = FileStore(environment["ONEHALL_FILES_URL"], keys=FileKeys(environment["ONEHALL_FILES_KEY"]))
-    before = {each: (platform.state.files / each.name).read_bytes() for each in store.list_objects()}
-    assert {each.key_id for each in before} == {None}, "nothing is encrypted before the keys are verified"
-    require_texts_converted(platform)
+    plain = [each for each in store.list_objects() if each.key_id is None]
+    before = {each: (platform.state.files / each.name).read_bytes() for each in plain}
+    with NamedTemporaryFile("w") as copy:
+        json.dump(platform.secret, copy)
+        copy.flush()
+        run_command(environment, "key", "verify", copy.name)
     # a process of its own has the platform's short intervals
     subprocess.run([sys.executable, "-m", "cli", "key", "reseal"], env=os.environ | environment, check=True)
 

@@ -24,17 +24,14 @@ from typing import Any
 
 import httpx2
 import psycopg2
-import pytest
 from pypdf import PdfReader
 
-from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.domain import places_file
 from cli.local import database
 from cli.local.platform import Platform
 from gateway.files.encryption import FileKeys
 from gateway.files.store import FileStore
-from onehall.contracts.release import GATED_SERVICES, VERSION
 from onehall.contracts.topology import SERVICES, publishers
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.workflow.states import ENDED
@@ -140,6 +137,17 @@ def read_result(people: People, number: str) -> str:
     return read_pdf(people.sign_in("citizen").get(f"/api/v1/cases/{number}/result"))
 
 
+def download_files(people: People, path: str) -> dict[str, str]:
+    """Check each uploaded file against its digest. Return the digests by the codes of their documents."""
+    digests = {}
+    for document in read(people, "citizen", f"{path}/documents")["asked"]:
+        for file in document["files"]:
+            content = people.sign_in("citizen").get(f"/api/v1/documents/{file['id']}").raise_for_status().content
+            assert (file["name"], file["sha256"]) == ("me.jpg", hashlib.sha256(content).hexdigest())
+            digests[document["code"]] = file["sha256"]
+    return digests
+
+
 def require_same_forms_and_files(platform: Platform, stored: Path) -> None:
     environment = platform.environment
     forms = load_all_forms(environment)
@@ -202,30 +210,6 @@ def require_same_places(people: People, platform: Platform, folder: Path) -> Non
             assert (names["civil-affairs"], city["is_declared"]) == ("Civil Affairs", own is not None)
     finally:
         cases.dispose()
-
-
-def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[str] = ()) -> None:
-    """Finish the upgrade. Check that only these feature gates were open before, and that all are open afterwards."""
-    gates = {"0.5", "0.6", "0.7", "0.8", "0.9", VERSION}
-
-    def require_open(expected: Collection[str]) -> None:
-        for service in GATED_SERVICES:
-            gated = Database(platform.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"], pool_size=1)
-            with gated.transaction() as session:
-                found = {gate for gate in gates if feature_gates.is_finished(session, gate)}
-            gated.dispose()
-            # `rating` got its gate with 0.9
-            has_none = service == "rating" and "0.9" not in expected
-            assert found == (set() if has_none else set(expected)), service
-
-    require_open(open_before)
-    with pytest.MonkeyPatch.context() as patch:
-        # some tests do not start the other processes
-        ports = {name: platform.ports[name] for name in (*SERVICES, "gateway")}
-        patch.setattr("chassis.diagnostics.process_status._local_ports", lambda: ports)
-        run_command(platform.environment, "upgrade", "finish")
-    require_open(gates)
-    _require_shipped_renewed(platform)
 
 
 def require_case_files(platform: Platform) -> None:

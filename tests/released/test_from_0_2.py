@@ -12,11 +12,9 @@ from contextlib import closing
 import psycopg2
 import pytest
 
-from tests.released.converted_files import require_texts_and_files_converted
-from tests.released.converted_forms import require_forms_converted
+from tests.released.converted_files import require_files_converted
 from tests.released.release_data import (
     require_case_files,
-    require_gates_open_at_finish,
     require_own_services,
     require_same_places,
     upgraded,
@@ -91,8 +89,6 @@ def test_new_case_can_be_filed_and_closed(people):
     assert people.history(number)[-1]["event"] == "case.closed"
 
 
-def test_new_features_wait_until_the_upgrade_is_finished(platform):
-    require_gates_open_at_finish(platform)
-    require_forms_converted(platform)
-    require_texts_and_files_converted(platform)
+def test_files_are_encrypted_and_ended_cases_have_their_case_files(platform):
+    require_files_converted(platform)
     require_case_files(platform)

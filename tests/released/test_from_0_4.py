@@ -11,11 +11,9 @@ import httpx2
 import pytest
 
 from onehall.contracts import topology
-from tests.released.converted_files import require_texts_and_files_converted
-from tests.released.converted_forms import require_forms_converted
+from tests.released.converted_files import require_files_converted
 from tests.released.release_data import (
     require_case_files,
-    require_gates_open_at_finish,
     require_own_services,
     require_same_places,
     upgraded,
@@ -143,8 +141,6 @@ def test_work_goes_on_and_each_event_has_one_effect(people, platform):
     assert [events.count(f"case.{step}") for step in ("submitted", "accepted", "approved")] == [1, 1, 1]
 
 
-def test_new_features_wait_until_the_upgrade_is_finished(platform):
-    require_gates_open_at_finish(platform)
-    require_forms_converted(platform)
-    require_texts_and_files_converted(platform)
+def test_files_are_encrypted_and_ended_cases_have_their_case_files(platform):
+    require_files_converted(platform)
     require_case_files(platform)

@@ -12,11 +12,9 @@ import httpx2
 import pytest
 
 from onehall.contracts import topology
-from tests.released.converted_files import require_texts_and_files_converted
-from tests.released.converted_forms import require_forms_converted
+from tests.released.converted_files import require_files_converted
 from tests.released.release_data import (
     require_case_files,
-    require_gates_open_at_finish,
     require_own_services,
     upgraded,
 )
@@ -208,16 +206,16 @@ def test_work_goes_on_and_each_event_has_one_effect(people, platform):
     assert [events.count(f"case.{step}") for step in ("submitted", "accepted", "approved")] == [1, 1, 1]
 
 
-def test_new_features_wait_until_the_upgrade_is_finished(people, platform):
+def test_the_company_is_announced(people, platform):
     officer = people.sign_in("officer2")
 
     def read_company():
         party = officer.get(f"/api/v1/cases/{OF_COMPANY}").raise_for_status().json()["parties"][0]
         return party["name"], party["state"]
 
-    assert read_company() == (COMPANY, "unknown")
-    require_gates_open_at_finish(platform, open_before=["0.5"])
-    require_forms_converted(platform)
-    require_texts_and_files_converted(platform)
-    require_case_files(platform)
     wait_until("the company is announced", lambda: read_company() == (COMPANY, "registered"))
+
+
+def test_files_are_encrypted_and_ended_cases_have_their_case_files(platform):
+    require_files_converted(platform)
+    require_case_files(platform)

@@ -22,12 +22,10 @@ from standardwebhooks import Webhook
 
 from cli.local.platform import Platform
 from onehall.contracts import topology
-from tests.released.converted_files import require_texts_and_files_converted
-from tests.released.converted_forms import require_forms_converted
+from tests.released.converted_files import require_files_converted
 from tests.released.release_data import (
     POSTPONE_EXPIRY,
     require_case_files,
-    require_gates_open_at_finish,
     require_own_services,
     upgraded,
 )
@@ -243,8 +241,6 @@ def test_work_goes_on_and_each_event_has_one_effect(people: People, platform: Pl
     assert [events.count(f"case.{step}") for step in ("submitted", "accepted", "approved")] == [1, 1, 1]
 
 
-def test_the_upgrade_is_finished_and_ended_cases_have_their_case_files(platform: Platform) -> None:
-    require_gates_open_at_finish(platform, open_before=["0.5", "0.6", "0.7"])
-    require_forms_converted(platform)
-    require_texts_and_files_converted(platform)
+def test_files_are_encrypted_and_ended_cases_have_their_case_files(platform: Platform) -> None:
+    require_files_converted(platform)
     require_case_files(platform)

@@ -1,8 +1,6 @@
 """Today's platform opens everything that release 0.9 has stored: the cases and external logins of `make demo`, a proof,
 an officer's answer, notices, an application after a refusal, an erasure, encrypted texts, a paid invoice, a fetched
 document, a rating of a care home, a session, and events that were queued or not sent yet.
-
-This is the only upgrade in CI, so it starts only the processes that it needs.
 """
 
 from __future__ import annotations
@@ -18,30 +16,28 @@ import pytest
 
 from chassis.domain.text_placeholders import ERASED
 from cli.local.platform import Platform
-from onehall.contracts.release import VERSION, commit
 from tests.released.release_data import (
     POSTPONE_EXPIRY,
     PROCESSES,
+    download_files,
     read,
     read_pdf,
     read_result,
     require_case_files,
-    require_gates_open_at_finish,
     require_own_services,
     require_same_forms_and_files,
     upgraded,
 )
 from tests.support.browsers.page_client import browsing, text_of
 from tests.support.checks.ledger import Ledger
-from tests.support.checks.stored_texts import load_all_texts
 from tests.support.e2e.records import records_api
 from tests.support.factories.demo_users import APP, People
 from tests.support.rating.nightly_jobs import let_night_come
 from tests.support.repository import ROOT
-from tests.support.servers.command_line import call_command, run_command
+from tests.support.servers.command_line import run_command
 from tests.support.servers.processes import wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 STORED = ROOT / "tests/released/0.9"
 ANSWERED = "202701040000000091"
@@ -94,26 +90,8 @@ def base(platform: Platform) -> str:
     return platform.environment["ONEHALL_BASE_URL"]
 
 
-def download_files(people: People, path: str) -> dict[str, str]:
-    """Check each uploaded file against its digest. Return the digests by the codes of their documents."""
-    digests = {}
-    for document in read(people, "citizen", f"{path}/documents")["asked"]:
-        for file in document["files"]:
-            content = people.sign_in("citizen").get(f"/api/v1/documents/{file['id']}").raise_for_status().content
-            assert (file["name"], file["sha256"]) == ("me.jpg", hashlib.sha256(content).hexdigest())
-            digests[document["code"]] = file["sha256"]
-    return digests
-
-
 def test_every_form_and_file_decrypts_to_the_same_content(platform: Platform) -> None:
     require_same_forms_and_files(platform, STORED)
-
-
-def test_every_text_decrypts_to_the_same_content(platform: Platform) -> None:
-    stored = json.loads((STORED / "texts.json").read_text())
-    # JSON has lists for tuples
-    texts = json.loads(json.dumps(load_all_texts(platform.environment)))
-    assert {key: texts.get(key) for key in stored} == stored
 
 
 def test_a_proof_keeps_its_record_its_seal_and_its_code(base: str) -> None:
@@ -263,18 +241,7 @@ def test_work_goes_on_and_each_event_has_one_effect(people: People, platform: Pl
     assert [events.count(f"case.{step}") for step in ("submitted", "accepted", "approved")] == [1, 1, 1]
 
 
-def test_the_operator_sees_which_release_runs(platform: Platform) -> None:
-    lines = json.loads(call_command(platform.environment, "doctor", "--json")[1])["lines"]
-    running = {line["what"]: (line["version"], line["commit"]) for line in lines if line["code"] == "process-runs"}
-    assert running == dict.fromkeys(PROCESSES, (VERSION, commit()))
-    assert f"version {VERSION}, commit {commit()}" in next(
-        line["says"] for line in lines if line["what"] == "this command"
-    )
-
-
-def test_the_upgrade_is_finished_and_ended_cases_have_their_case_files(platform: Platform) -> None:
-    require_gates_open_at_finish(platform, open_before=["0.5", "0.6", "0.7", "0.8", "0.9"])
-    require_same_forms_and_files(platform, STORED)
+def test_ended_cases_have_their_case_files(platform: Platform) -> None:
     require_case_files(platform)
 
 

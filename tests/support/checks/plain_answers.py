@@ -61,14 +61,14 @@ def list_undeclared_answers(environment: Mapping[str, str]) -> list[str]:
     violations = {
         f"{column} has an applicant's {fact} in clear"
         for service in SERVICES
-        for column, content in _read_columns(environment, service)
+        for column, content in read_columns(environment, service)
         for fact, spelling in searched
         if fact not in allowed[IN_CLEAR.get(column)] and spelling in content
     }
     return sorted(violations)
 
 
-def _read_columns(environment: Mapping[str, str], service: str) -> Iterator[tuple[str, bytes]]:
+def read_columns(environment: Mapping[str, str], service: str) -> Iterator[tuple[str, bytes]]:
     """Tables without personal data are left out: tests file the examples that the catalogue stores."""
     personal = [entry for entry in ENTRIES if entry.service == service and not isinstance(entry.declared, NotPersonal)]
     with connect(environment, service) as session:
