@@ -12,9 +12,6 @@ from pathlib import Path
 VERSION = "2.0.0"
 """The only source of the version. Both Python packages read it when they are built."""
 
-GATED_SERVICES = ("cases", "identity", "rating")
-"""The services with features that wait for `onehall upgrade finish` (`chassis.db.feature_gates`)."""
-
 UNKNOWN = "unknown"
 COMMIT = "ONEHALL_COMMIT"
 """The name of the environment variable with the commit. It overrides what the package has recorded."""
