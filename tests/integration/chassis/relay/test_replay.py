@@ -177,6 +177,15 @@ def test_a_lost_service_queue_is_recreated_with_all_its_parts_and_events(relay, 
         wait_until("nothing is lost", lambda: received.update(ids_in(connection, lost)) or received >= set(filed))
 
 
+def is_live(database, queue):
+    statement = text(
+        "SELECT FROM queue_positions WHERE queue = :queue"
+        " AND NOT EXISTS (SELECT FROM replays WHERE queue = :queue AND finished_at IS NULL)"
+    )
+    with database.transaction() as session:
+        return session.execute(statement, {"queue": queue.name}).first() is not None
+
+
 def ids_in(connection, queue):
     return [properties.message_id for properties, _ in messages(connection, queue.name)]
 
@@ -302,11 +311,13 @@ def test_a_queue_of_an_earlier_version_is_recreated_with_all_unhandled_events(se
 
 
 @pytest.mark.slow
-def test_a_service_gets_the_waiting_events_of_a_type_that_an_upgrade_binds(servers, amqp_uri, subscription):
+def test_a_service_gets_the_waiting_events_of_a_type_that_an_upgrade_binds(
+    servers, cases_database, amqp_uri, subscription
+):
     queue = topology.service_queue("rating", "cases")
-    with running(RELAY, servers.environment):
-        subscription.go_live()
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
+        with running(RELAY, servers.environment):
+            wait_until("the queue is live", lambda: is_live(cases_database, queue))
         connection.channel().queue_unbind(queue.name, topology.exchange("cases"), "case.accepted.#")
         case = subscription.file_case(3)
         with running(RELAY, servers.environment):
