@@ -138,7 +138,7 @@ def test_nothing_is_pending(upgraded: Upgraded) -> None:
 
 def test_the_schema_is_that_of_a_new_database(upgraded: Upgraded, new_schemas: dict[str, str]) -> None:
     for service, url in upgraded.urls.items():
-        assert dump_structure(url) == new_schemas[service], service
+        assert dump_structure(url).splitlines() == new_schemas[service].splitlines(), service
 
 
 def test_every_form_is_the_same_and_no_answer_is_plain(upgraded: Upgraded) -> None:

@@ -1760,7 +1760,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0178');
+INSERT INTO alembic_version VALUES ('0179');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -19,6 +19,8 @@ from services.cases.core.forms import loader
 from tests.support.checks.personal_data import ENTRIES, IN_CLEAR
 
 _SEARCHED = (facts.NAME, facts.ID_NUMBER, facts.PHONE, facts.MAIL, facts.BANK_ACCOUNT, *facts.HOME_ADDRESSES)
+_USUAL_QUESTIONS = {facts.NAME: "full_name", facts.ID_NUMBER: "id_number", facts.PHONE: "telephone"}
+"""The forms of the first release do not mark which fact a question asks for."""
 _MIN_BYTES = 6
 """Shorter answers turn up in ids and ciphertexts by chance."""
 
@@ -53,7 +55,7 @@ def list_undeclared_answers(environment: Mapping[str, str]) -> list[str]:
         (fact, spelling.encode())
         for schema, answers in load_all_forms(environment).values()
         for fact in _SEARCHED
-        if (answer := facts.find_answer(schema or {}, answers, fact)) and len(answer.encode()) >= _MIN_BYTES
+        if (answer := _find_answer(schema, answers, fact)) and len(answer.encode()) >= _MIN_BYTES
         for spelling in (answer, json.dumps(answer)[1:-1])
     }
     assert searched, "no form has a personal answer"
@@ -66,6 +68,12 @@ def list_undeclared_answers(environment: Mapping[str, str]) -> list[str]:
         if fact not in allowed[IN_CLEAR.get(column)] and spelling in content
     }
     return sorted(violations)
+
+
+def _find_answer(schema: Any, answers: Mapping[str, Any], fact: str) -> str | None:
+    if facts.MARK in json.dumps(schema):
+        return facts.find_answer(schema, answers, fact)
+    return answers.get(_USUAL_QUESTIONS.get(fact, ""))
 
 
 def read_columns(environment: Mapping[str, str], service: str) -> Iterator[tuple[str, bytes]]:
