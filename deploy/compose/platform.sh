@@ -22,8 +22,11 @@ require_own_platform() {
 	done
 }
 
-# The orphans include a container in which an interrupted script has left `onehall upgrade` running
 remove_containers() {
+	# `down` leaves out the containers of commands, in which an interrupted script may have left `onehall upgrade` running
+	for container in $(docker compose ps --all --quiet onehall); do
+		docker rm --force "$container" >/dev/null
+	done
 	# Docker can miscount a network's containers, and then refuses to remove it until its own restart. Only containers matter here
 	if ! docker compose down --remove-orphans; then
 		left=$(docker compose ps --all --quiet)

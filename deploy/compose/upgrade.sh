@@ -24,6 +24,19 @@ start_postgres() { docker compose up --wait --no-recreate postgres; }
 read_size() { echo "$1" | awk 'NR == 2 { print $2 }'; }
 read_free() { echo "$1" | awk 'NR == 2 { print $4 }'; }
 
+# The files that Compose reads by itself, to which a script can add one only by naming them all
+list_compose_files() {
+	named=${COMPOSE_FILE:-$(sed -n 's/^COMPOSE_FILE=//p' .env | tr -d "\"'\r" | tail -n 1)}
+	if [ -n "$named" ]; then
+		echo "$named"
+		return
+	fi
+	printf docker-compose.yml
+	for file in compose.override.yml compose.override.yaml docker-compose.override.yml docker-compose.override.yaml; do
+		[ ! -e "$file" ] || { printf ':%s' "$file" && return; }
+	done
+}
+
 require_room_for_backup() {
 	databases=$(docker compose exec -T postgres psql -U postgres -d postgres -qtAX \
 		-c 'SELECT (sum(pg_database_size(oid)) / 1024)::bigint FROM pg_database')
@@ -41,6 +54,8 @@ require_room_for_backup() {
 check() {
 	echo "1/5 Checking settings, keys and disk space"
 	docker compose config --quiet
+	compose_files=$(list_compose_files)
+	export COMPOSE_FILE="$compose_files:deploy/compose/inside-only.yaml"
 	require_own_platform
 	sh deploy/compose/permissions.sh
 	in_container sh rabbitmq /onehall/rabbitmq.sh --check
@@ -86,6 +101,7 @@ back_up() {
 
 convert() {
 	echo "4/5 Converting the data"
+	COMPOSE_FILE=$compose_files
 	remove_containers
 	start_postgres
 	onehall upgrade --keys - <"$key_copy"
@@ -93,6 +109,7 @@ convert() {
 
 start() {
 	echo "5/5 Starting the platform"
+	COMPOSE_FILE=$compose_files
 	docker compose up --wait --remove-orphans
 }
 

@@ -55,6 +55,7 @@ fi
 if ls "$source"/compose/signatures/*.c?d >/dev/null 2>&1; then
 	echo "copying virus signatures"
 	docker compose run --rm --no-deps --volume "$source/compose/signatures:/new:ro" --entrypoint sh clamav \
-		-c 'cp /new/*.c?d /var/lib/clamav/' || fail "the virus signatures were not copied. Fix the cause, and run this again"
+		-c 'cp /new/*.c?d /var/lib/clamav/' ||
+		echo "warning: the virus signatures were not copied. Run this again when the platform runs this release" >&2
 fi
 echo "installed. $next"

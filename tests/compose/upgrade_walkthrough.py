@@ -12,7 +12,7 @@ import pytest
 
 from onehall.contracts.release import VERSION
 from tests.compose import first_case
-from tests.compose.docker import MAX_SECONDS, docker
+from tests.compose.docker import MAX_SECONDS, docker, find_free_subnet
 from tests.compose.install_walkthrough import FirstHour, copy_installation, new_key
 from tests.support.servers.processes import wait_until
 
@@ -41,6 +41,8 @@ class Upgrade(FirstHour):
     def refuse_missing_and_wrong_keys(self) -> None:
         running_before = self.composed.call("ps", "--quiet")
         self._install(self._new)
+        # Compose wants to replace a network that has changed, as it has since 0.9
+        self._set(ONEHALL_SUBNET=str(find_free_subnet()))
         with pytest.raises(AssertionError, match=r"(?s)ONEHALL_FILES_KEY.*Nothing was stopped"):
             self._shell(COMMAND)
         right_key = self.variables["ONEHALL_CASES_KEY"]
@@ -62,7 +64,9 @@ class Upgrade(FirstHour):
 
     def continue_the_upgrade(self) -> None:
         backup = self._find_backup()
+        self.composed.call("run", "--detach", "--rm", "--no-deps", "--entrypoint", "sleep", "onehall", "3600")
         output = self._shell(COMMAND)
+        assert not self.composed.call("ps", "--all", "--quiet", "onehall").strip(), "no command is left running"
         assert "was interrupted" in output, output
         assert self._find_backup() == backup
         self._require_new_release()

@@ -67,7 +67,7 @@ match sys.argv[1:]:
         sys.exit(start_server())
     case ["compose", "ps", "--all", "--quiet"]:
         print(os.environ.get("CONTAINERS_LEFT", ""))
-    case ["compose", "ps", "--quiet"] | ["compose", "config", "--quiet"]:
+    case ["compose", "ps", "--quiet"] | ["compose", "ps", "--all", "--quiet", _] | ["compose", "config", "--quiet"]:
         pass
     case ["inspect", "--format", _, _]:
         print(os.environ.get("STARTED_IN", Path.cwd()))

@@ -28,6 +28,7 @@ case "$*" in
 *"--entrypoint du"*) echo 0 ;;
 *"df -Pk"*) printf 'heading\\ndisk 9000 1000 8000\\n' ;;
 *require-recent*) echo 2027-01-02T03:00:00+00:00 ;;
+*"compose stop gateway" | *"--remove-orphans") echo "$COMPOSE_FILE" >>"$STAND_IN/files" ;;
 "compose ps --quiet") echo old-gateway ;;
 esac
 """
@@ -98,6 +99,17 @@ def test_it_checks_stops_backs_up_converts_and_starts(site: Installation) -> Non
     (copy,) = (site.folder / "keys").iterdir()
     assert copy.read_text() == (site.folder / "checked-keys").read_text() == "ONEHALL_CASES_KEY=secret\n"
     assert any(f"--free-bytes {8000 * 1024}" in call for call in site.read_calls())
+
+
+@pytest.mark.parametrize(
+    ("setting", "files"),
+    [("", "docker-compose.yml:docker-compose.override.yml"), ("COMPOSE_FILE='a.yml:b.yml'", "a.yml:b.yml")],
+)
+def test_the_operators_compose_files_stay_in_force(site: Installation, setting: str, files: str) -> None:
+    (site.folder / "installation/.env").write_text(f"{setting}\n")
+    (site.folder / "installation/docker-compose.override.yml").touch()
+    assert site.upgrade().returncode == 0
+    assert (site.folder / "files").read_text().split() == [f"{files}:deploy/compose/inside-only.yaml", files, files]
 
 
 @pytest.mark.parametrize("step", STEPS)
