@@ -7,6 +7,7 @@ from pathlib import Path
 
 import click
 import psycopg2
+import sqlalchemy.exc
 
 from chassis.config import settings
 from chassis.crypto.key_ids import KeyRef
@@ -46,7 +47,7 @@ def upgrade(only_checks: bool, only_status: bool, free_bytes: int | None, key_co
             click.echo(f"Nothing stands in the way of the upgrade to {VERSION}.")
         else:
             _upgrade(urls, verified)
-    except psycopg2.OperationalError as error:
+    except (psycopg2.OperationalError, sqlalchemy.exc.OperationalError) as error:
         raise ServiceUnavailable("database") from error
 
 
