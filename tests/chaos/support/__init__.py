@@ -1,1 +1,1 @@
-"""Helpers of the chaos tests: load generators, fault injection, a broker cluster and rolling upgrades."""
+"""Helpers of the chaos tests: load generators, fault injection and a broker cluster."""
