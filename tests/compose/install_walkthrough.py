@@ -176,7 +176,8 @@ class FirstHour:
         """Rotate a key in the four steps of docs/operate/run/keys.md, and check after each step that data that was
         encrypted with the old key can still be read."""
         draft = f"/drafts/{uuid.uuid4()}"
-        _post(self.citizen, draft, item=ITEM, full_name="用旧密钥保存")
+        _post(self.citizen, draft, item=ITEM, changed="current_address", current_address="用旧密钥保存")
+        assert self._can_read(draft)
         old, new = self.variables["ONEHALL_CASES_KEY"], new_key()
         for key, other in ((old, new), (new, old)):
             self._change(ONEHALL_CASES_KEY=key, ONEHALL_OTHER_CASES_KEY=other)
