@@ -26,3 +26,7 @@ def test_changed_code_templates_translations_and_items_make_a_platform_stale(
     assert not running.has_older_code()
     os.utime(changed, (3_000, 3_000))
     assert running.has_older_code() == counts
+
+
+def test_a_platform_that_has_saved_no_settings_is_stale(tmp_path: Path) -> None:
+    assert platform.Platform(tmp_path, 8000, settings={}).has_older_code()
