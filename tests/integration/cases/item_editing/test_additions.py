@@ -210,7 +210,7 @@ def test_the_chosen_photo_takes_only_pictures(office, lost_card, client):
 
 
 def test_a_stored_pdf_is_no_photo_and_the_officer_asks_for_a_picture(office, lost_card):
-    person = office.become_citizen("city-app")
+    person = office.become_citizen("city-app") | {"held_licence": "paper"}
     draft = office.begin(lost_card, **person)
     office.upload({"draft": draft}, "m-0", name="scan.pdf", media_type="application/pdf")
     number = office.call("submit_application", lost_card, person, draft)["number"]
@@ -234,7 +234,7 @@ def test_a_bundle_takes_only_pictures_for_the_chosen_photo_of_its_part(office, l
     )
     run_catalogue(office, "publish", tmp_path / "cards.yaml")
     office.refresh()
-    person = office.become_citizen("city-app")
+    person = office.become_citizen("city-app") | {"held_licence": "paper"}
     draft = office.begin("cards", **person)
     assert list_upload_types(office, {"draft": draft}, "m-0", "scan.pdf") == ["jpeg", "png"]
     office.upload({"draft": draft}, "m-0")
@@ -244,7 +244,7 @@ def test_a_bundle_takes_only_pictures_for_the_chosen_photo_of_its_part(office, l
 
 @pytest.mark.parametrize("sent", [{}, {"confirmed": []}, {"confirmed": [], "granted": {}}])
 def test_no_client_approves_without_the_added_card_number(office, lost_card, sent):
-    number = office.apply_for(lost_card, office.become_citizen("city-app"), ["m-0"])
+    number = office.apply_for(lost_card, office.become_citizen("city-app") | {"held_licence": "paper"}, ["m-0"])
     with pytest.raises(InvalidInput, match="/granted/licence_number"):
         office.act(number, "accept_and_approve", API_OFFICER, **sent)
 
