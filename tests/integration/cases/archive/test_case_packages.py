@@ -94,7 +94,7 @@ def scan(office, tmp_path):
     (((part, _),),) = office.sql("SELECT parts FROM attachments WHERE number = :number")
     office.files.store = FileStore(tmp_path.as_uri(), keys=FILE_KEYS)
     office.files.store.write(file["id"], part, PDF)
-    return tmp_path / file["id"] / part
+    return tmp_path / file["id"] / f"{part}.{FILE_KEYS.ids[0]}"
 
 
 async def drain(response, on_piece):
@@ -230,12 +230,19 @@ def test_names_are_data_and_a_changed_byte_is_found(office, scan, tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("content", "kind"),
-    [(None, "file-lost"), (PDF[:20], "file-damaged"), (b"X" + PDF[1:], "file-damaged")],
-    ids=["gone", "short", "changed"],
+    ("content", "is_plain", "kind"),
+    [
+        (None, False, "file-lost"),
+        (PDF[:20], False, "file-damaged"),
+        (PDF[:20], True, "file-damaged"),
+        (b"X" + PDF[1:], True, "file-damaged"),
+    ],
+    ids=["gone", "undecryptable", "short", "changed"],
 )
-def test_a_lost_or_damaged_file_is_a_named_gap(office, scan, content, kind):
+def test_a_lost_or_damaged_file_is_a_named_gap(office, scan, content, is_plain, kind):
     scan.unlink()
+    if is_plain:
+        scan = scan.with_suffix("")
     if content:
         scan.write_bytes(content)
     package = office.package()
