@@ -61,7 +61,7 @@ test-long: setup-long ## run the variants that CI leaves out (ARGS: folders or f
 chaos: setup-chaos ## run the chaos and deployment tests (ARGS goes to pytest, in one process)
 	@$(PYTEST) $(SERIAL) --durations=30 -rfEs -m "long or not long" -v $(or $(ARGS),$(WORKERS))
 
-test-docker: setup-tests ## test install, upgrade and demo on Docker (IMAGE, PREVIOUS_IMAGE, DEMO_IMAGE)
+test-docker: setup-tests ## test install, upgrade and demo on Docker (ARGS: test files)
 	@ONEHALL_TEST_IMAGE=$(IMAGE) ONEHALL_TEST_PREVIOUS_IMAGE=$(PREVIOUS_IMAGE) ONEHALL_TEST_DEMO_IMAGE=$(DEMO_IMAGE) $(PYTEST) -rfEs -m long -v $(or $(ARGS),tests/compose)
 
 fuzz: setup-tests ## search at random for examples that break a property (ARGS: folders or files)
