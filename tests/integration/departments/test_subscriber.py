@@ -459,7 +459,7 @@ def test_a_dedupe_file_remembers_across_runs(amqp_uri: str, queue: Queue, tmp_pa
 def test_events_that_a_killed_subscriber_had_not_acknowledged_are_redelivered(amqp_uri: str, queue: Queue) -> None:
     queue.put(*(event(number) for number in range(5)))
     program = (
-        "import sys, threading, departments\n"
+        "import sys, threading\nfrom onehall import departments\n"
         "def handle(envelope): print(envelope.to_json(), flush=True); threading.Event().wait()\n"
         "departments.Subscriber(*sys.argv[1:]).run(handle)"
     )

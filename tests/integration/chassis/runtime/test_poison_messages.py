@@ -61,7 +61,7 @@ def test_a_department_subscriber_handles_a_poison_message_in_isolation(amqp_uri,
     queue.put(*(event(number) for number in range(5)))
     deliver(queue.name, 5, MANY)
     program = (
-        "import sys, threading, departments\n"
+        "import sys, threading\nfrom onehall import departments\n"
         "def handle(envelope): print(envelope.to_json(), flush=True); threading.Event().wait()\n"
         "departments.Subscriber(*sys.argv[1:]).run(handle)"
     )
