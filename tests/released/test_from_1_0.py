@@ -106,7 +106,7 @@ def test_an_extended_limit_keeps_its_days_and_its_notice(people: People) -> None
 
 
 def test_an_objection_keeps_its_note_and_its_document(people: People) -> None:
-    listed = read(people, "officer", f"cases/{OBJECTED}/evidence")["items"]
+    listed = read(people, "citizen", f"cases/{OBJECTED}/evidence")["items"]
     (evidence,) = (evidence for evidence in listed if evidence["document"] == "birth-certificate")
     assert evidence["fields"]["hospital"] == "广安市人民医院"
     assert evidence["objection"]["note"] == "孩子是在妇幼保健院出生的。"
