@@ -33,7 +33,7 @@ PARTS = {
     ),
     Compose: ("moment", "key-ids", "checksums", "own/places.yaml", "databases.tar.gz", "files.list", "files.tar.gz"),
 }
-HALF_SWAPPED = {Local: 7, Compose: 15}
+HALF_SWAPPED = {Local: 7, Compose: 16}
 """A step at which the previous databases have left their place, and the restored ones have not arrived."""
 
 
