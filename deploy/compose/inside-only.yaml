@@ -3,3 +3,6 @@
 services:
   onehall: { networks: !override [inside] }
   gateway: { networks: !override [inside] }
+  # departments.yml, or a file of your own, puts the servers there, too
+  rabbitmq: { networks: !override [inside] }
+  postgres: { networks: !override [inside] }
