@@ -245,7 +245,7 @@ def test_messages_do_not_mask_a_companys_name_like_a_persons(hall):
     assert names == {numbers[2]: "李桂*"}
 
 
-def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall):
+def save_item_versions(hall):
     for item in CATALOGUE.all():
         hall.sql(
             "INSERT INTO item_versions VALUES (:code, :version, 'file', :content, '', now())"
@@ -254,6 +254,10 @@ def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall):
             version=item.version,
             content=json.dumps(item.description),
         )
+
+
+def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall):
+    save_item_versions(hall)
     unnamed = hall.approve(hall.file("supplier", hall.member))
     others = [hall.approve(hall.file("asking", hall.member)), hall.approve(hall.file("supplier", PERSON))]
     hall.announce()
@@ -265,6 +269,20 @@ def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall):
     assert [result for result in (unnamed, *others) if result["case"] in findings] == [unnamed]
     hall.do(notes.add_note, unnamed["case"], "checked", actor=OFFICER)
     assert unnamed["case"] not in str(find_in(hall.database, find))
+
+
+def test_a_note_from_before_the_upgrade_is_no_review_on_a_platform_that_skipped_0_6(hall):
+    save_item_versions(hall)
+    number = hall.approve(hall.file("supplier", hall.member))["case"]
+    hall.do(notes.add_note, number, "about something else", actor=OFFICER)
+    hall.sql("DELETE FROM finished_releases")
+    hall.sql(
+        "INSERT INTO finished_releases VALUES ('0.5.0', 'epoch'), ('2.0.0', (SELECT max(at) FROM case_notes) + '1 s')"
+    )
+    find = partial(wrongly_issued_results.find_unnamed_companies, lambda: CIPHERS)
+    assert number in str(find_in(hall.database, find))
+    hall.sql("UPDATE case_notes SET at = at + '2 s'")
+    assert number not in str(find_in(hall.database, find))
 
 
 @pytest.mark.parametrize(("warning", "state"), [("deregistered", "deregistered"), ("stated-company", "registered")])

@@ -11,6 +11,7 @@ from services.cases.casework.progress.queries import list_standing
 from services.cases.catalogue.family_proposals import is_named_as_information_request
 from services.cases.catalogue.links.model import Links, ResultLink
 from tests.support.cases.result_drafts import CHINESE, Office, service, translate
+from tests.support.gateway.fakes import bearer
 from tests.support.gateway.item_editing import PageForm
 
 TITLE = "政府信息公开申请答复书"
@@ -72,6 +73,14 @@ def test_a_partial_disclosure_is_a_reply_with_a_remedy_that_needs_no_level(offic
     assert "应当先" in read_remedy(office, number)
     assert "要先申请行政复议" in office.client.get(f"/cases/{number}/result", headers=CHINESE).text
     assert office.call("get_result", number, actor=replace(office.citizen, acr=1))["collection"] == "answer"
+
+
+def test_the_details_of_a_result_have_its_remedy(office):
+    number = office.apply("imported")
+    assert refuse(office, number, {"withholding.refused": "third-party"}).status_code == 303
+    response = office.client.get(f"/api/v1/cases/{number}/result/details", headers=bearer(sub=office.citizen.subject))
+    remedy = response.raise_for_status().json()["remedy"]
+    assert (remedy["withholding"], remedy["review_first"]) == ("third-party", True)
 
 
 def test_a_reply_about_a_named_person_is_handed_out_at_a_counter(office):
