@@ -22,7 +22,12 @@ def test_the_tables_are_as_migrated(cases_database):
                 ),
             },
         )
-        assert compare_metadata(context, metadata) == []
+        differences = compare_metadata(context, metadata)
+    # only the upgrade reads these two, and leaves them empty
+    assert sorted((kind, table, column.name) for kind, _, table, column in differences) == [
+        ("remove_column", "cases", "form"),
+        ("remove_column", "cases", "request_digest"),
+    ]
 
 
 @pytest.mark.parametrize(
