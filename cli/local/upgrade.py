@@ -15,7 +15,7 @@ from typing import Final, Protocol
 import psycopg2
 
 from chassis.util.durable_files import write_atomically
-from cli.commands.backups.file_restore import ASIDE_PREFIX
+from cli.commands.backups.file_restore import ASIDE_PREFIX, FileRestore
 from cli.common.i18n import translate
 from cli.local import database
 from cli.local.console import Failure, LinePrinter, Stopwatch
@@ -95,6 +95,7 @@ class LocalUpgrade:
             self._platform.stop("database")
             try:
                 database.copy_stopped(self._state, staged)
+                FileRestore(self._state.files, staged.folder).link_aside()
                 write_atomically(staged.secrets, self._state.secrets.read_bytes())
                 os.sync()
                 staged.folder.rename(self._state.folder / f"{ASIDE_PREFIX}{datetime.now(UTC):%Y%m%dT%H%M%SZ}{_SUFFIX}")

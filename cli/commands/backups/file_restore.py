@@ -37,15 +37,15 @@ class FileRestore:
                 self._install_object(name, chunks)
 
         self._store.mkdir(exist_ok=True)
-        self._link_aside()
+        self.link_aside()
         if not source.visit(add) and not allows_damage:
             raise click.ClickException(translate("The archive or folder of files is missing, cut off or damaged."))
         # one flush for all, because millions of single ones would take hours
         os.sync()
 
-    def _link_aside(self) -> None:
-        """Keep a hard link to every object. The restored platform may delete one that the previous databases need, such
-        as a document of an expired draft that had become a case after the backup."""
+    def link_aside(self) -> None:
+        """Keep a hard link to every object. A restored or upgraded platform may delete one that the previous databases
+        need, such as a document of an expired draft, or one that `onehall key reseal` has replaced."""
         for name in list_objects(self._store, list_file_ids(self._store)):
             link = self._aside / name
             link.parent.mkdir(parents=True, exist_ok=True)
@@ -71,7 +71,7 @@ class FileRestore:
     def put_back(self, earlier: Path) -> None:
         """Return the files that a restore has set aside. Its databases may also name files that other restores have
         set aside, so those fill the gaps. `set_aside_unnamed` then removes the surplus."""
-        self._link_aside()
+        self.link_aside()
         for folder in chain([earlier], sorted(earlier.parent.glob(f"{ASIDE_PREFIX}*"))):
             files = folder / "files"
             for name in list_objects(files, list_file_ids(files)):

@@ -7,6 +7,7 @@ import os
 import shutil
 from collections.abc import Iterator
 from contextlib import closing
+from pathlib import Path
 
 import psycopg2
 import pytest
@@ -58,6 +59,10 @@ def read_plain_forms(connection: psycopg2.extensions.connection) -> list[tuple[s
         return cursor.fetchall()
 
 
+def read_files(platform: Platform) -> dict[Path, bytes]:
+    return {path: path.read_bytes() for path in platform.state.files.glob("*/*")}
+
+
 def interrupt_after_migrations(line: str) -> None:
     if line == "cases: migrated":
         raise KeyboardInterrupt
@@ -67,7 +72,9 @@ def test_an_interrupted_upgrade_continues_and_the_first_copy_leads_back(blank: P
     start_with_old_data(blank)
     cases = blank.environment["ONEHALL_CASES_DATABASE_URL"]
     forms = read_plain_forms(psycopg2.connect(cases))
+    files = read_files(blank)
     assert forms
+    assert files
 
     blank.print_line = interrupt_after_migrations
     with pytest.raises(KeyboardInterrupt):
@@ -83,8 +90,13 @@ def test_an_interrupted_upgrade_continues_and_the_first_copy_leads_back(blank: P
     assert f"The databases from before the upgrade are in {copy}." in lines
     assert any(line.startswith(f"The keys are in {blank.state.secrets}.") for line in lines)
 
+    # the upgraded platform deletes the files of a deleted draft, and `onehall key reseal` replaces all of them
+    for path in files:
+        path.unlink()
+
     blank.down()
     undo_restore(blank, copy.name)
+    assert read_files(blank) == files
     with serve_databases(blank.state, blank.secret["database"]) as connect:
         assert read_plain_forms(connect("cases")) == forms
 
