@@ -37,6 +37,7 @@ from cli.local.platform import Platform
 from cli.local.restore import delete_previous_data, restore_backup, undo_restore
 from cli.local.state import ROOT, State, replicas_in
 from cli.local.status import describe_details, list_exports, notes, print_processes, run_summary, startup_summary
+from cli.local.upgrade import COPY_SUFFIX
 from onehall.contracts.topology import process_of
 
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
@@ -372,22 +373,26 @@ def restore(
     elif directory:
         moment, aside = restore_backup(platform, directory, keys, skip=skip, allows_damage=allow_damaged)
         print_line(describe_checklist(moment))
-        _print_next_steps(aside)
+        _print_previous_data(aside)
+        print_line("`onehall up` starts the platform.")
     elif undo:
         aside = undo_restore(platform, undo, skip)
         print_line(describe_undo_checklist())
-        _print_next_steps(aside)
+        _print_previous_data(aside)
+        if undo.endswith(COPY_SUFFIX):
+            print_line("Install the previous release before `onehall up`, or it upgrades the data again.")
+        else:
+            print_line("`onehall up` starts the platform.")
     else:
         delete_previous_data(platform)
         print_line(translate("All data that restores have set aside is deleted."))
 
 
-def _print_next_steps(aside: Path | None) -> None:
+def _print_previous_data(aside: Path | None) -> None:
     if aside:
         previous = translate("The previous data is in {folder}. To return to it: `onehall restore --undo {name}`")
         print_line(previous.format(folder=aside, name=aside.name))
         print_line(translate("When you no longer need it: `onehall restore --delete-previous`"))
-    print_line("`onehall up` starts the platform.")
 
 
 main = click.Group(

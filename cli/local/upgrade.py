@@ -23,7 +23,7 @@ from cli.local.state import ROOT, State
 from cli.upgrade.status import Status, read_status
 from onehall.contracts.topology import SERVICES
 
-_SUFFIX: Final = "-upgrade"
+COPY_SUFFIX: Final = "-upgrade"
 
 
 class BackupNeeded(Failure):
@@ -98,14 +98,16 @@ class LocalUpgrade:
                 FileRestore(self._state.files, staged.folder).link_aside()
                 write_atomically(staged.secrets, self._state.secrets.read_bytes())
                 os.sync()
-                staged.folder.rename(self._state.folder / f"{ASIDE_PREFIX}{datetime.now(UTC):%Y%m%dT%H%M%SZ}{_SUFFIX}")
+                staged.folder.rename(
+                    self._state.folder / f"{ASIDE_PREFIX}{datetime.now(UTC):%Y%m%dT%H%M%SZ}{COPY_SUFFIX}"
+                )
             finally:
                 shutil.rmtree(staged.folder, ignore_errors=True)
             self._platform.start("database")
 
     def _print_places(self) -> None:
         print_line = self._platform.print_line
-        if copies := sorted(self._state.folder.glob(f"{ASIDE_PREFIX}*{_SUFFIX}/{self._state.database.name}")):
+        if copies := sorted(self._state.folder.glob(f"{ASIDE_PREFIX}*{COPY_SUFFIX}/{self._state.database.name}")):
             folder = copies[-1].parent
             print_line(translate("The databases from before the upgrade are in {folder}.").format(folder=folder))
             way_back = translate("To go back: `onehall down`, `{command}`, and then install the previous release.")
