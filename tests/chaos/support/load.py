@@ -77,7 +77,8 @@ class Load:
             except httpx2.HTTPStatusError as error:
                 # the upload of a photo has failed, or another request that prepares an approval
                 self.statuses[error.response.status_code] += 1
-                assert error.response.status_code != httpx2.codes.UNPROCESSABLE_CONTENT, error.response.text
+                if error.response.status_code == httpx2.codes.UNPROCESSABLE_CONTENT:
+                    raise
                 return None
             self.statuses[response.status_code] += 1
             # no retry would change this
