@@ -664,6 +664,9 @@ services:
       ONEHALL_ALERTS_URL: ${ONEHALL_ALERTS_URL:-}
       # and whether the WeChat login belongs to the account that sends notifications
       ONEHALL_WECHAT_APP_ID: ${ONEHALL_WECHAT_APP_ID:-}
+      # `upgrade` checks that the gateway will start
+      ONEHALL_WECHAT_TOKEN: ${ONEHALL_WECHAT_TOKEN:-}
+      ONEHALL_WECHAT_AES_KEY: ${ONEHALL_WECHAT_AES_KEY:-}
       # invitations say when they expire
       ONEHALL_TIME_ZONE: ${ONEHALL_TIME_ZONE:-}
       # `city` reads the directory that is in force

@@ -10,7 +10,7 @@ from pydantic import Field, SecretStr, field_validator, model_validator
 from pydantic_settings import SettingsConfigDict
 
 from chassis.config import demo_mode
-from chassis.config.settings import EncryptionKey, PathSecret, RpcSettings, TimeZone
+from chassis.config.settings import EncryptionKey, PathSecret, ProcessSettings, RpcSettings, TimeZone
 from chassis.webhooks.settings import WebhookNetworkSettings
 from chassis.webhooks.ssrf_guard import parse_networks
 from gateway.files.home_picture import HomePicture
@@ -33,7 +33,42 @@ _LANGUAGES = re.compile(f"(?:^|,)({'|'.join(LANGUAGES)})=")
 ServiceUrl = Annotated[str, Field(pattern=r"^https?://\S+$")]
 
 
-class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
+class WechatChatSettings(ProcessSettings):
+    """A class of their own lets `onehall upgrade` check them before it stops the platform."""
+
+    wechat_token: SecretStr = Field(
+        default=SecretStr(""),
+        description=(
+            "the token of the city's WeChat official account, whose "
+            "[chat](docs/operate/connect/wechat.md#answer-in-the-chat) then answers questions; its server URL is "
+            "`ONEHALL_BASE_URL` with `/callbacks/wechat`"
+        ),
+    )
+    wechat_aes_key: SecretStr = Field(
+        default=SecretStr(""),
+        description=(
+            "the account's EncodingAESKey, for WeChat's safe mode. The gateway requires it and `ONEHALL_WECHAT_APP_ID` "
+            "with `ONEHALL_WECHAT_TOKEN`"
+        ),
+    )
+    wechat_app_id: str = ""
+
+    @model_validator(mode="after")
+    def require_usable_wechat_key(self) -> Self:
+        key = self.wechat_aes_key.get_secret_value()
+        if self.wechat_token.get_secret_value() and not key:
+            raise ValueError(
+                "ONEHALL_WECHAT_TOKEN needs ONEHALL_WECHAT_AES_KEY: set it to the account's EncodingAESKey, and select "
+                "the safe mode at WeChat"
+            )
+        if key and not re.fullmatch("[A-Za-z0-9+/]{43}", key):
+            raise ValueError("ONEHALL_WECHAT_AES_KEY must be the 43 characters of the account's EncodingAESKey")
+        if key and not self.wechat_app_id:
+            raise ValueError("ONEHALL_WECHAT_AES_KEY needs ONEHALL_WECHAT_APP_ID")
+        return self
+
+
+class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings, WechatChatSettings):
     # keep empty settings for the validator below, since an empty `sms_templates` has a meaning
     model_config = SettingsConfigDict(env_ignore_empty=False)
 
@@ -80,22 +115,6 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
         description="the secret of the client `app-pages`. Without it, the app's pages at `/app/` are closed in "
         "production",
     )
-    wechat_token: SecretStr = Field(
-        default=SecretStr(""),
-        description=(
-            "the token of the city's WeChat official account, whose "
-            "[chat](docs/operate/connect/wechat.md#answer-in-the-chat) then answers questions; its server URL is "
-            "`ONEHALL_BASE_URL` with `/callbacks/wechat`"
-        ),
-    )
-    wechat_aes_key: SecretStr = Field(
-        default=SecretStr(""),
-        description=(
-            "the account's EncodingAESKey, for WeChat's safe mode. The gateway requires it and `ONEHALL_WECHAT_APP_ID` "
-            "with `ONEHALL_WECHAT_TOKEN`"
-        ),
-    )
-    wechat_app_id: str = ""
     wechat_template: str = ""
     assistants: bool = Field(
         default=False,
@@ -188,20 +207,6 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
             raise ValueError(
                 "ONEHALL_CLAMD must be set in production: nobody can open an uploaded file before it was scanned"
             )
-        return self
-
-    @model_validator(mode="after")
-    def require_usable_wechat_key(self) -> Self:
-        key = self.wechat_aes_key.get_secret_value()
-        if self.wechat_token.get_secret_value() and not key:
-            raise ValueError(
-                "ONEHALL_WECHAT_TOKEN needs ONEHALL_WECHAT_AES_KEY: set it to the account's EncodingAESKey, and select "
-                "the safe mode at WeChat"
-            )
-        if key and not re.fullmatch("[A-Za-z0-9+/]{43}", key):
-            raise ValueError("ONEHALL_WECHAT_AES_KEY must be the 43 characters of the account's EncodingAESKey")
-        if key and not self.wechat_app_id:
-            raise ValueError("ONEHALL_WECHAT_AES_KEY needs ONEHALL_WECHAT_APP_ID")
         return self
 
     @field_validator("place_picture")

@@ -22,6 +22,7 @@ from cli.common.settings_and_databases import operator_settings
 from cli.upgrade import key_checks
 from cli.upgrade.status import Status, read_status
 from gateway.files.settings import FileSettings
+from gateway.settings import WechatChatSettings
 
 _GB: Final = 1e9
 
@@ -42,11 +43,13 @@ def require_upgradable(urls: Mapping[str, str], free_bytes: int | None, key_copy
 
 
 def _require_settings() -> None:
-    """Load now what the conversions will load, so that a wrong setting shows while the old release still runs."""
+    """Load what the conversions need, and what earlier releases started without. A wrong setting then shows while the
+    old release still runs."""
     operator_settings()
     settings.load(CaseworkSettings)
     settings.load(PlaceSettings)
     settings.load(FileSettings)
+    settings.load(WechatChatSettings)
 
 
 def _require_database(service: str, url: str) -> None:

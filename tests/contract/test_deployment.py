@@ -46,6 +46,7 @@ from deploy.check.kustomize import Document, containers, pod_template, render
 from deploy.check.settings_table import settings_read_by
 from gateway.files.settings import FileSettings
 from gateway.server.main import KEEP_ALIVE_SECONDS
+from gateway.settings import WechatChatSettings
 from onehall.contracts.broker_accounts import accounts
 from onehall.contracts.release import VERSION
 from onehall.contracts.topology import SERVICES, Process, processes, publishers
@@ -233,7 +234,7 @@ def test_compose_mounts_own_files_for_every_process_with_a_setting_that_names_on
 
 @pytest.mark.parametrize(
     "settings",
-    [OperatorSettings, RegistrySettings, CaseworkSettings, FileSettings],
+    [OperatorSettings, RegistrySettings, CaseworkSettings, FileSettings, WechatChatSettings],
     ids=lambda settings: settings.__name__,
 )
 def test_compose_passes_every_setting_that_the_command_line_reads(settings: type[BaseSettings]) -> None:

@@ -154,6 +154,19 @@ spec:
                       name: onehall-evidence
                       key: secrets
                       optional: true
+                # `upgrade` checks that the gateway will start
+                - name: ONEHALL_WECHAT_TOKEN
+                  valueFrom:
+                    secretKeyRef:
+                      name: onehall-wechat
+                      key: token
+                      optional: true
+                - name: ONEHALL_WECHAT_AES_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      name: onehall-wechat
+                      key: aes-key
+                      optional: true
                 - name: AMQP_URI
                   valueFrom:
                     secretKeyRef:

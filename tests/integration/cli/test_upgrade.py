@@ -195,6 +195,9 @@ def test_the_check_and_all_refusals_change_nothing(old: City, servers: Platform)
         assert "another `onehall upgrade` is running" in old.refuse()
     assert "only 0.00 GB are free" in old.refuse("--free-bytes=1000")
     old.refuse(ONEHALL_CALENDAR_FILE="/no/such/calendar.yaml")
+    wechat = {"ONEHALL_WECHAT_TOKEN": "a-token", "ONEHALL_WECHAT_APP_ID": "wx1"}
+    old.refuse("--check", **wechat)
+    run_command(old.environment | wechat | {"ONEHALL_WECHAT_AES_KEY": "k" * 43}, "upgrade", "--check")
     with empty_database(servers) as mistaken:
         assert "ONEHALL_RATING_DATABASE_URL is empty" in old.refuse(ONEHALL_RATING_DATABASE_URL=mistaken)
     with new_database(servers, "notify") as later:
