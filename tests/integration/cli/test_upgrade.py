@@ -316,3 +316,10 @@ def test_a_conversion_continues_at_its_cursor_skips_unreadable_rows_and_has_its_
     assert new.sql("SELECT id FROM numbers WHERE value <> 2 * id") == [(7,)]
     assert new.sql("SELECT converted, unreadable FROM conversions") == [(449, 1)]
     assert new.sql("SELECT pg_relation_filenode('numbers')") != file
+
+
+def test_the_plain_text_of_forms_that_release_0_8_has_encrypted_is_removed(servers: Platform) -> None:
+    with restore_old_city(servers, WITH_PLAIN_TEXT.with_name("0.8")) as city:
+        # a platform that began before 0.8
+        city.sql("DELETE FROM first_release")
+        assert "the table cases is rewritten" in city.upgrade()
