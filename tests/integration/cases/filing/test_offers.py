@@ -395,7 +395,7 @@ def test_a_key_rotation_neither_loses_nor_doubles_an_offer(city):
     waiting = bob.file()
     assert city.case_file(waiting)["referral_reasons"] == ["history-unknown"]
     city.act(waiting["number"], "withdraw", bob.actor)
-    backfill_holders(city.database, city.run(load_catalogue), CIPHERS, [CIPHERS.answers.id])
+    backfill_holders(city.database, city.run(load_catalogue), ciphers_of(KEY, new_key), [CIPHERS.answers.id])
     assert city.call("get_offer_list_review", offer_list, actor=OFFICER)["earlier"] == []
     assert bob.offers() == ["600.00"]
 
