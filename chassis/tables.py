@@ -223,10 +223,6 @@ def create_changes(op: Operations) -> None:
     op.execute("CREATE TABLE process_starts (process text PRIMARY KEY, commit text NOT NULL, settings jsonb NOT NULL)")
 
 
-def drop_changes(op: Operations) -> None:
-    op.execute("DROP TABLE changes, process_starts")
-
-
 def create_event_types(op: Operations) -> None:
     """Only migrations know this table: the last of them drops it."""
     op.execute("CREATE TABLE event_types (type text PRIMARY KEY, after bigint)")
@@ -268,10 +264,6 @@ def drop_event_sequence(op: Operations) -> None:
     """Forget the ids that belong to an earlier event than their cursor. The others need no sequence of their own."""
     op.execute("UPDATE inbox_cursor SET event_id = NULL WHERE event_sequence <> sequence")
     op.execute("ALTER TABLE inbox_cursor DROP COLUMN event_sequence")
-
-
-def restore_event_sequence(op: Operations) -> None:
-    op.execute("ALTER TABLE inbox_cursor ADD COLUMN event_sequence bigint")
 
 
 def delete_outdated_dead_letters(op: Operations) -> None:

@@ -24,7 +24,3 @@ def upgrade() -> None:
     create_schedule(op)
     create_rate_limits(op)
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    raise NotImplementedError("nothing came before the first release")

@@ -23,7 +23,3 @@ _REMINDERS = (
 def upgrade() -> None:
     for name, day, table, condition in _REMINDERS:
         op.execute(_PLAN.format(name=name, day=day, table=table, condition=condition))
-
-
-def downgrade() -> None:
-    op.execute("DELETE FROM schedule WHERE name IN ('remind-answer', 'remind-fetching', 'remind-renewal')")

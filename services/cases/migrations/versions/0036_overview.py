@@ -27,8 +27,3 @@ def upgrade() -> None:
         build_index(op, "cases_of_applicant_open", f"cases (applicant, due_on, number) WHERE status IN ({_OPEN})")
         build_index(op, "results_ending", "results (holder, valid_until) WHERE status = 'valid'")
         build_index(op, "evidence_unseen", "evidence (applicant) WHERE status = 'provided'")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX evidence_unseen, results_ending, cases_of_applicant_open")
-    op.execute("DROP TABLE declined_offers")

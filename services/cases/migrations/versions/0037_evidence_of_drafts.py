@@ -25,17 +25,6 @@ def upgrade() -> None:
     _reasons(f"{_REASONS}, 'draft-ended'")
 
 
-def downgrade() -> None:
-    op.execute("DELETE FROM registry_questions WHERE evidence IN (SELECT id FROM evidence WHERE number IS NULL)")
-    op.execute("DELETE FROM evidence_consents WHERE evidence IN (SELECT id FROM evidence WHERE number IS NULL)")
-    op.execute("DELETE FROM evidence WHERE number IS NULL")
-    op.execute("DROP INDEX evidence_of_draft")
-    op.execute(
-        "ALTER TABLE evidence DROP CONSTRAINT evidence_owner, DROP COLUMN draft, ALTER COLUMN number SET NOT NULL"
-    )
-    _reasons(_REASONS)
-
-
 def _reasons(reasons: str) -> None:
     op.execute("ALTER TABLE evidence_consents DROP CONSTRAINT evidence_consents_end_reason_check")
     op.execute(

@@ -15,7 +15,3 @@ def upgrade() -> None:
         sa.Column("item", sa.Text, primary_key=True),
         sa.Column("fields", ARRAY(sa.Text), nullable=False),
     )
-
-
-def downgrade() -> None:
-    op.drop_table("account_differences")

@@ -13,9 +13,3 @@ def upgrade() -> None:
     wake_on_insert(op, "registry_questions")
     # publishing always updates the only row of this table
     op.execute("CREATE TRIGGER wake AFTER UPDATE ON catalogue_revision FOR EACH STATEMENT EXECUTE FUNCTION wake()")
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER wake ON registry_questions")
-    op.execute("DROP TRIGGER wake ON catalogue_revision")
-    op.execute("DROP FUNCTION wake")

@@ -8,7 +8,3 @@ down_revision = "0039"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE joint_parts ADD COLUMN seen text[] NOT NULL DEFAULT '{}'")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE joint_parts DROP COLUMN seen")

@@ -63,7 +63,3 @@ def upgrade() -> None:
         FROM region_figures WHERE days >= 0 GROUP BY 1, 2, 3, 4, 5, 6;
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE open_figures_counted, open_figures, figures_counted, decision_figures, event_figures")

@@ -14,8 +14,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "cases_in_hand", f"cases (assignee, number) WHERE assignee IS NOT NULL AND status IN ({_OPEN})")
     create_staff_posts(op)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE staff_posts")
-    op.execute("DROP INDEX cases_in_hand")

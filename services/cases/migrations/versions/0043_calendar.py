@@ -14,9 +14,3 @@ def upgrade() -> None:
         build_index_of_limits(op, ["case-clock", "declaration-check", "evidence-limit"])
     create_calendar_revision(op)
     op.execute("ALTER TABLE cases ADD COLUMN answer_from date, ADD COLUMN answer_days integer")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX schedule_calendar")
-    op.execute("DROP TABLE calendar_in_force")
-    op.execute("ALTER TABLE cases DROP COLUMN answer_from, DROP COLUMN answer_days")

@@ -11,7 +11,3 @@ down_revision = "0043"
 
 def upgrade() -> None:
     create_event_types(op)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE event_types")

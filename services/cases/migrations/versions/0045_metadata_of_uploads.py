@@ -8,7 +8,3 @@ down_revision = "0044"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE attachments ADD COLUMN metadata bytea")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE attachments DROP COLUMN metadata")

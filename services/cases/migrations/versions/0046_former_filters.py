@@ -25,7 +25,3 @@ def upgrade() -> None:
     )
     op.execute("CREATE INDEX former_filters_of_queue ON former_filters (queue, until)")
     op.execute("CREATE INDEX former_filters_in_force ON former_filters (id) WHERE until IS NULL")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE former_filters")

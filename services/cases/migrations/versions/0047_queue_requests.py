@@ -25,8 +25,3 @@ def upgrade() -> None:
         """
     )
     op.execute("CREATE INDEX queue_requests_open ON queue_requests (requested_at) WHERE finished_at IS NULL")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE queue_requests")
-    op.execute("ALTER TABLE subscriptions DROP COLUMN dead, DROP COLUMN dead_since")

@@ -27,8 +27,3 @@ def upgrade() -> None:
         """
     )
     op.execute("CREATE INDEX case_reservations_of_officer ON case_reservations (officer)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE case_reservations")
-    op.execute("DROP INDEX case_history_done")

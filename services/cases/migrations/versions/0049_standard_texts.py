@@ -27,8 +27,3 @@ def upgrade() -> None:
     )
     op.execute("CREATE INDEX standard_texts_of_department ON standard_texts (department)")
     op.execute("ALTER TABLE cases ADD language text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP language")
-    op.execute("DROP TABLE standard_texts")

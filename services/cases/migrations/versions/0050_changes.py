@@ -2,7 +2,7 @@
 
 from alembic import op
 
-from chassis.tables import create_changes, drop_changes
+from chassis.tables import create_changes
 
 revision = "0050"
 down_revision = "0049"
@@ -10,7 +10,3 @@ down_revision = "0049"
 
 def upgrade() -> None:
     create_changes(op)
-
-
-def downgrade() -> None:
-    drop_changes(op)

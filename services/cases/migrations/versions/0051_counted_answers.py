@@ -27,9 +27,3 @@ def upgrade() -> None:
         "CREATE TRIGGER count_anew AFTER UPDATE OF form ON cases FOR EACH ROW"
         " WHEN (OLD.form IS DISTINCT FROM NEW.form) EXECUTE FUNCTION count_anew()"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER count_anew ON cases")
-    op.execute("DROP FUNCTION count_anew")
-    op.execute("DROP TABLE counted_answers")

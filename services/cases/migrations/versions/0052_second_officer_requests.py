@@ -31,7 +31,3 @@ def upgrade() -> None:
         " WHERE ended_at IS NULL"
     )
     op.execute("CREATE INDEX second_officer_of_case ON second_officer_requests (number) WHERE outcome = 'confirmed'")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE second_officer_requests")

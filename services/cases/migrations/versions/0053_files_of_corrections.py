@@ -11,7 +11,3 @@ down_revision = "0052"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE attachments ADD COLUMN answers integer")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE attachments DROP COLUMN answers")

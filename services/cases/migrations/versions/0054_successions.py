@@ -11,7 +11,3 @@ down_revision = "0053"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE results ADD COLUMN replaced_by uuid, ADD COLUMN preferred_at timestamptz")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE results DROP COLUMN replaced_by, DROP COLUMN preferred_at")

@@ -14,7 +14,3 @@ down_revision = "0054"
 
 def upgrade() -> None:
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    """Leave the certificates as they are, because people have been told."""

@@ -46,9 +46,3 @@ def upgrade() -> None:
         EXECUTE FUNCTION recount_limits()
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER recount_limits ON cases")
-    op.execute("DROP FUNCTION recount_limits")
-    op.execute("DELETE FROM schedule WHERE name = 'case-recount'")

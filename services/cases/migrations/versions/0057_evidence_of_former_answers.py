@@ -52,15 +52,6 @@ def upgrade() -> None:
     )
 
 
-def downgrade() -> None:
-    op.execute("DROP TRIGGER recheck_evidence ON cases")
-    op.execute("DROP FUNCTION recheck_evidence")
-    op.execute("DROP TABLE evidence_to_recheck")
-    op.execute("UPDATE evidence_consents SET end_reason = 'withdrawn' WHERE end_reason = 'answers-changed'")
-    _reasons(_REASONS)
-    op.execute("ALTER TABLE evidence DROP COLUMN asks_before")
-
-
 def _reasons(reasons: str) -> None:
     op.execute("ALTER TABLE evidence_consents DROP CONSTRAINT evidence_consents_end_reason_check")
     op.execute(

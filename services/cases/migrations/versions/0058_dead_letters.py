@@ -10,7 +10,3 @@ down_revision = "0057"
 
 def upgrade() -> None:
     create_dead_letters(op)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE queue_dead_letters")

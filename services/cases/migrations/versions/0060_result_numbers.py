@@ -19,7 +19,3 @@ def upgrade() -> None:
         END $$
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE result_numbers")

@@ -44,9 +44,3 @@ def upgrade() -> None:
         EXECUTE FUNCTION look_at_seal()
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER look_at_seal ON results")
-    op.execute("DROP FUNCTION look_at_seal")
-    op.execute("DROP TABLE result_seals")

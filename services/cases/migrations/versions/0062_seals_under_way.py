@@ -23,19 +23,7 @@ _LOOK = """
         RETURN NULL;
     END $$
 """
-_FORMER = """
-    CREATE OR REPLACE FUNCTION look_at_seal() RETURNS trigger LANGUAGE plpgsql AS
-    $$ BEGIN
-        UPDATE result_seals SET next_at = now(), due_since = now(), tries = 0
-        WHERE result = NEW.id AND (asked_at IS NOT NULL OR next_at IS NULL);
-        RETURN NULL;
-    END $$
-"""
 
 
 def upgrade() -> None:
     op.execute(_LOOK)
-
-
-def downgrade() -> None:
-    op.execute(_FORMER)

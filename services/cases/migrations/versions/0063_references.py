@@ -21,7 +21,3 @@ def upgrade() -> None:
     )
     op.execute("CREATE INDEX ix_case_references_found_by ON case_references (found_by)")
     op.execute("CREATE INDEX ix_case_references_number ON case_references (number)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE case_references")

@@ -11,10 +11,3 @@ def upgrade() -> None:
     op.execute("ALTER TABLE case_staff ADD COLUMN is_system boolean NOT NULL DEFAULT false")
     # replicas of the former release must be able to add and change rows of officers, so nothing refers to these
     op.execute("CREATE TABLE system_choices (item text PRIMARY KEY, system text NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE system_choices")
-    op.execute("DELETE FROM case_staff WHERE is_system")
-    op.execute("ALTER TABLE case_staff DROP COLUMN is_system")
-    op.execute("ALTER TABLE cases DROP COLUMN system")

@@ -9,7 +9,3 @@ down_revision = "0064"
 def upgrade() -> None:
     op.execute("ALTER TABLE attachments ADD COLUMN added_by text, ADD COLUMN sent_with text")
     op.execute("CREATE INDEX attachments_sent_with ON attachments (sent_with) WHERE sent_with IS NOT NULL")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE attachments DROP COLUMN added_by, DROP COLUMN sent_with")

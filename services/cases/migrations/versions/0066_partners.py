@@ -22,8 +22,3 @@ def upgrade() -> None:
         )
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE filing_agreements")
-    op.execute("ALTER TABLE cases DROP COLUMN partner")

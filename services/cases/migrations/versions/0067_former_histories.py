@@ -11,7 +11,3 @@ down_revision = "0066"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE case_history DROP CONSTRAINT case_history_sequence_check")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE case_history ADD CONSTRAINT case_history_sequence_check CHECK (sequence > 0) NOT VALID")

@@ -8,7 +8,3 @@ down_revision = "0067"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE case_staff ADD COLUMN username text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE case_staff DROP COLUMN username")

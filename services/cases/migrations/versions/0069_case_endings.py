@@ -11,7 +11,3 @@ down_revision = "0068"
 def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "cases_ending", "cases (right(number, 4))")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX cases_ending")

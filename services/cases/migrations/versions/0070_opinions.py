@@ -29,8 +29,3 @@ def upgrade() -> None:
     )
     op.execute("CREATE INDEX opinions_of_case ON opinions (number, asked_at)")
     op.execute("CREATE INDEX opinions_wanted ON opinions (department, until) WHERE ended_at IS NULL")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE opinions")
-    op.execute("ALTER TABLE cases DROP COLUMN advisers")

@@ -8,7 +8,3 @@ down_revision = "0070"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE cases ADD COLUMN appointment_on date")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN appointment_on")

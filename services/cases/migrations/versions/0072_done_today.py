@@ -22,11 +22,3 @@ def upgrade() -> None:
         build_index(op, "case_history_acts", f"case_history (actor_subject, at) WHERE event IN ({_DONE})")
         op.execute("DROP INDEX CONCURRENTLY IF EXISTS case_history_done")
         build_index(op, "cases_appointed", "cases (appointment_on) WHERE appointment_on IS NOT NULL")
-
-
-def downgrade() -> None:
-    with op.get_context().autocommit_block():
-        op.execute("DROP INDEX CONCURRENTLY IF EXISTS cases_appointed")
-        done = "event IN ('case.closed', 'case.not-accepted')"
-        build_index(op, "case_history_done", f"case_history (actor_subject, at) WHERE {done}")
-        op.execute("DROP INDEX CONCURRENTLY IF EXISTS case_history_acts")

@@ -50,7 +50,3 @@ def upgrade() -> None:
     )
     # every case number is smaller than this one
     op.execute(f"INSERT INTO findings_counted (position, older) SELECT ({event_history.LAST_POSITION}), '99'")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE findings_counted, finding_figures, findings")

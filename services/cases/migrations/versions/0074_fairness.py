@@ -30,7 +30,3 @@ def upgrade() -> None:
         INSERT INTO fairness_counted (position) VALUES (0);
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE fairness_counted, fairness_figures")

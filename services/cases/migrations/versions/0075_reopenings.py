@@ -43,9 +43,3 @@ def upgrade() -> None:
             SELECT number, sequence FROM case_history WHERE event = 'case.reopened' ON CONFLICT DO NOTHING
             """
         )
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER note_reopening ON case_history")
-    op.execute("DROP FUNCTION note_reopening")
-    op.execute("DROP TABLE reopenings")

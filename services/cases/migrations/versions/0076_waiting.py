@@ -14,8 +14,3 @@ _WAITS = "handler IS NULL AND status IN ('provisionally_accepted', 'correction_r
 def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "cases_waiting", f"cases {_COLUMNS} WHERE {_WAITS}")
-
-
-def downgrade() -> None:
-    with op.get_context().autocommit_block():
-        op.execute("DROP INDEX CONCURRENTLY IF EXISTS cases_waiting")

@@ -13,8 +13,3 @@ down_revision = "0077"
 def upgrade() -> None:
     # every case number is smaller than this one
     op.execute("UPDATE findings_counted SET older = '99'")
-
-
-def downgrade() -> None:
-    # the former release counts these cases as it finds them
-    op.execute("UPDATE findings_counted SET older = '99'")

@@ -25,8 +25,3 @@ def upgrade() -> None:
             """
         )
         build_index(op, "cases_unreached", "cases (department) WHERE reach IN ('unreached', 'unnamed')")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE case_addresses")
-    op.execute("ALTER TABLE cases DROP COLUMN reach")

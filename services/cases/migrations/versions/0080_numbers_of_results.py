@@ -33,8 +33,3 @@ def upgrade() -> None:
             "results_numbers",
             "results USING gin (number_hashes) WITH (fastupdate = off) WHERE number_hashes <> '{}'",
         )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE results_to_review, unique_checks")
-    op.execute("ALTER TABLE results DROP COLUMN number_hashes")

@@ -46,9 +46,3 @@ def upgrade() -> None:
             )
             """
         )
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER note_agent ON case_history")
-    op.execute("DROP FUNCTION note_agent")
-    op.execute("ALTER TABLE cases DROP COLUMN agents")

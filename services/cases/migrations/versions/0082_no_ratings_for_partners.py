@@ -65,7 +65,3 @@ def _create_triggers() -> None:
         CREATE TRIGGER withhold_ratings BEFORE INSERT ON webhook_deliveries FOR EACH ROW
         WHEN (NEW.type ~ {_RATING}) EXECUTE FUNCTION drop_partner_delivery()
     """)
-
-
-def downgrade() -> None:
-    op.execute("DROP FUNCTION drop_partner_keys, drop_partner_delivery CASCADE")

@@ -19,7 +19,3 @@ def upgrade() -> None:
         """
     )
     op.execute("CREATE INDEX abandoned_seals_due ON abandoned_seals (next_at)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE abandoned_seals")

@@ -14,8 +14,3 @@ _WAITS = "handler IS NULL AND status IN ('submitted', 'accepted') AND clock_from
 def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "cases_awaiting_applicant", f"cases {_COLUMNS} WHERE {_WAITS}")
-
-
-def downgrade() -> None:
-    with op.get_context().autocommit_block():
-        op.execute("DROP INDEX CONCURRENTLY IF EXISTS cases_awaiting_applicant")

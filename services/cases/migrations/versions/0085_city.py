@@ -26,7 +26,3 @@ def upgrade() -> None:
         "INSERT INTO city_versions SELECT 1, NULL, false, '{}', '{}', now(), 'upgrade'"
         " WHERE EXISTS (SELECT FROM item_versions)"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE city_versions, city_pictures")

@@ -24,8 +24,3 @@ def upgrade() -> None:
     op.execute("ALTER TABLE results ADD COLUMN IF NOT EXISTS issuer_name jsonb")
     with op.get_context().autocommit_block():
         build_index(op, "results_without_issuer", "results (id) WHERE issuer_name IS NULL")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE results DROP COLUMN issuer_name")
-    op.execute("DROP TABLE city_announcement")

@@ -9,7 +9,3 @@ down_revision = "0086"
 def upgrade() -> None:
     # not jsonb, which would lose the order of questions, choices and documents
     op.execute("ALTER TABLE item_versions ADD COLUMN IF NOT EXISTS source json")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE item_versions DROP COLUMN source")

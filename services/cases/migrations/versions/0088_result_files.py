@@ -9,7 +9,3 @@ down_revision = "0087"
 def upgrade() -> None:
     # not in the encrypted content, because release 0.4 cannot read one with an unknown key
     op.execute("ALTER TABLE results ADD COLUMN file_sha256 text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE results DROP COLUMN file_sha256")

@@ -28,8 +28,3 @@ def upgrade() -> None:
         "CREATE UNIQUE INDEX blank_forms_attached ON blank_forms (item, document, kind) WHERE discard_at IS NULL"
     )
     op.execute("ALTER TABLE cases ADD COLUMN IF NOT EXISTS is_identified boolean NOT NULL DEFAULT false")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN is_identified")
-    op.execute("DROP TABLE blank_forms")

@@ -10,7 +10,3 @@ def upgrade() -> None:
     op.execute(
         "CREATE TABLE finished_releases (version text PRIMARY KEY, finished_at timestamptz NOT NULL DEFAULT now())"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE finished_releases")

@@ -8,7 +8,3 @@ down_revision = "0090"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE shared_lists (code text PRIMARY KEY, entries jsonb NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE shared_lists")

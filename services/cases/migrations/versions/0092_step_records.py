@@ -26,8 +26,3 @@ def upgrade() -> None:
         "ALTER TABLE cases ADD COLUMN IF NOT EXISTS step_sequence integer,"
         " ADD COLUMN IF NOT EXISTS step_ends_from date, ADD COLUMN IF NOT EXISTS barred_officer text"
     )
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN step_sequence, DROP COLUMN step_ends_from, DROP COLUMN barred_officer")
-    op.execute("DROP TABLE step_records")

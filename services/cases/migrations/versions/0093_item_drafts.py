@@ -37,7 +37,3 @@ def upgrade() -> None:
         )
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE item_draft_history, item_drafts")

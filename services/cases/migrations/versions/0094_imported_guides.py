@@ -8,7 +8,3 @@ down_revision = "0093"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE imported_guides (code text PRIMARY KEY, newest json NOT NULL, seen json NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE imported_guides")

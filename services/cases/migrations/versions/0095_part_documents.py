@@ -26,8 +26,3 @@ def upgrade() -> None:
         $$
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP FUNCTION code_in_part")
-    op.execute("ALTER TABLE joint_parts DROP COLUMN documents")

@@ -8,7 +8,3 @@ down_revision = "0095"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE cases ADD COLUMN IF NOT EXISTS question text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN question")

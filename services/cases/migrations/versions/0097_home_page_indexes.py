@@ -20,10 +20,3 @@ def upgrade() -> None:
         build_index(op, "cases_of_applicant_awaited", f"cases (applicant) WHERE {_AWAITED}")
         build_index(op, "cases_of_applicant_due", f"cases (applicant, due_on, number DESC) WHERE {_OPEN}")
         op.execute("DROP INDEX CONCURRENTLY IF EXISTS cases_of_applicant_open")
-
-
-def downgrade() -> None:
-    with op.get_context().autocommit_block():
-        build_index(op, "cases_of_applicant_open", f"cases (applicant, due_on, number) WHERE {_OPEN}")
-        op.execute("DROP INDEX CONCURRENTLY IF EXISTS cases_of_applicant_due")
-        op.execute("DROP INDEX CONCURRENTLY IF EXISTS cases_of_applicant_awaited")

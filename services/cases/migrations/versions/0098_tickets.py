@@ -30,7 +30,3 @@ def upgrade() -> None:
         )
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE counters, tickets, hall_days")

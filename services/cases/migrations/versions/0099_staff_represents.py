@@ -8,7 +8,3 @@ down_revision = "0098"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE case_staff ADD COLUMN represents text NOT NULL DEFAULT ''")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE case_staff DROP COLUMN represents")

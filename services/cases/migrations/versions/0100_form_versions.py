@@ -34,7 +34,3 @@ def upgrade() -> None:
         """
     )
     op.execute("CREATE INDEX withdrawn_seals_of_result ON withdrawn_seals (result)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE withdrawn_seals, case_form_versions")

@@ -10,8 +10,3 @@ def upgrade() -> None:
     # no foreign key, because the number is that of a case or of a joint case
     op.execute("CREATE TABLE case_filers (number text PRIMARY KEY, content bytea NOT NULL)")
     op.execute("ALTER TABLE city_versions ADD COLUMN verified_identity text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE city_versions DROP COLUMN verified_identity")
-    op.execute("DROP TABLE case_filers")

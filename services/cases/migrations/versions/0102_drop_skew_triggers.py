@@ -16,7 +16,3 @@ def upgrade() -> None:
         op.execute("DROP FUNCTION IF EXISTS drop_partner_keys CASCADE")
         # derived from the history, and not read since migration 0041
         op.execute("DROP TABLE IF EXISTS region_figures, region_figures_counted")
-
-
-def downgrade() -> None:
-    """Release 0.5 needs none of them."""

@@ -28,9 +28,3 @@ def upgrade() -> None:
         op.execute("ALTER TABLE cases ADD IF NOT EXISTS stated_code text, ADD IF NOT EXISTS stated_company text")
         op.execute("ALTER TABLE results ADD IF NOT EXISTS company jsonb")
         build_index(op, "cases_by_stated_code", "cases (stated_code, number) WHERE stated_code IS NOT NULL")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE results DROP COLUMN company")
-    op.execute("ALTER TABLE cases DROP COLUMN stated_code, DROP COLUMN stated_company")
-    op.execute("DROP TABLE companies")

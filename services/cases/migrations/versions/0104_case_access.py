@@ -53,9 +53,3 @@ def upgrade() -> None:
         )
         # Without statistics, the planner takes this new column for filled, and would read the whole table.
         op.execute("ANALYZE cases (stated_company)")
-
-
-def downgrade() -> None:
-    op.execute("DROP FUNCTION IF EXISTS fill_joint_item CASCADE")
-    op.execute("DROP INDEX cases_of_agent, cases_of_stated_company")
-    op.execute("ALTER TABLE cases DROP COLUMN joint_item")

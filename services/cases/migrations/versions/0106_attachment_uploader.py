@@ -15,7 +15,3 @@ def upgrade() -> None:
             " ADD COLUMN IF NOT EXISTS is_private boolean NOT NULL DEFAULT false"
         )
         build_index(op, "attachments_of_uploader", "attachments (uploaded_by) WHERE uploaded_by IS NOT NULL")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE attachments DROP COLUMN uploaded_by, DROP COLUMN is_private")

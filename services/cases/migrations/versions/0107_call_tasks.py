@@ -12,7 +12,3 @@ def upgrade() -> None:
     op.execute("ALTER TABLE cases ADD COLUMN IF NOT EXISTS call_task text")
     with op.get_context().autocommit_block():
         build_index(op, "cases_to_call", "cases (department) WHERE call_task = 'open'")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN call_task")

@@ -13,7 +13,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         candidates = "NOT is_swept AND (answers IS NOT NULL OR document IN ('_answer', '_result'))"
         build_index(op, "attachments_to_sweep", f"attachments (number) WHERE {candidates}")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE attachments DROP COLUMN is_swept")

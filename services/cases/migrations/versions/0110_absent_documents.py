@@ -38,7 +38,3 @@ def upgrade() -> None:
         """
     )
     op.execute("CREATE TABLE document_figures_counted (id boolean PRIMARY KEY CHECK (id), position bigint NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE absent_documents, document_outcomes, document_figures, document_figures_counted")

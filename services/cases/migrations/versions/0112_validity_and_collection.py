@@ -10,11 +10,3 @@ def upgrade() -> None:
     op.execute("ALTER TABLE cases ADD COLUMN collection text")
     # the period that was applied for may be over when it is approved
     op.execute("ALTER TABLE results ADD COLUMN valid_from date, DROP CONSTRAINT results_check")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN collection")
-    op.execute(
-        "ALTER TABLE results DROP COLUMN valid_from,"
-        " ADD CONSTRAINT results_check CHECK (valid_until >= issued_on) NOT VALID"
-    )

@@ -14,7 +14,3 @@ def upgrade() -> None:
             ADD COLUMN is_handed_back boolean NOT NULL DEFAULT false
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE result_links DROP COLUMN is_unlimited, DROP COLUMN is_handed_back")

@@ -10,9 +10,3 @@ def upgrade() -> None:
     op.execute("CREATE TABLE document_type_sources (type text PRIMARY KEY, national_code text, department text)")
     op.execute("ALTER TABLE evidence ADD COLUMN is_instant boolean NOT NULL DEFAULT false")
     op.execute("ALTER TABLE attachments ADD COLUMN is_reused boolean NOT NULL DEFAULT false")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE attachments DROP COLUMN is_reused")
-    op.execute("ALTER TABLE evidence DROP COLUMN is_instant")
-    op.execute("DROP TABLE document_type_sources")

@@ -16,9 +16,3 @@ def upgrade() -> None:
         $$ SELECT left(region, 9) FROM cases WHERE number = $1 AND is_for_township AND length(region) > 6 $$
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP FUNCTION township_of_case")
-    op.execute("ALTER TABLE case_staff DROP COLUMN township")
-    op.execute("ALTER TABLE cases DROP COLUMN is_for_township")

@@ -16,8 +16,3 @@ def upgrade() -> None:
     op.execute("CREATE TABLE IF NOT EXISTS automatic_stops (item text PRIMARY KEY)")
     with op.get_context().autocommit_block():
         build_index(op, "cases_automatic", "cases (department, number) WHERE is_automatic")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE automatic_stops")
-    op.execute("ALTER TABLE cases DROP COLUMN is_automatic, DROP COLUMN referral_reasons")

@@ -14,7 +14,3 @@ def upgrade() -> None:
         CREATE INDEX tickets_of_agent ON tickets (agent) WHERE agent IS NOT NULL
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE tickets DROP agent, DROP caller, DROP conflict, DROP needs_call, DROP moves")

@@ -19,14 +19,3 @@ def upgrade() -> None:
         )
         """
     )
-
-
-def downgrade() -> None:
-    op.execute(
-        """
-        DROP TABLE kiosks;
-        ALTER TABLE tickets DROP COLUMN counter_label, DROP COLUMN recalled_at;
-        ALTER TABLE counters DROP COLUMN state, DROP COLUMN active_at;
-        ALTER TABLE hall_days DROP COLUMN visits
-        """
-    )

@@ -45,7 +45,3 @@ def upgrade() -> None:
     )
     op.execute("CREATE INDEX offers_account ON offers (account) WHERE account IS NOT NULL")
     op.execute("CREATE UNIQUE INDEX offers_number ON offers (number) WHERE number IS NOT NULL")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE offers, offer_lists")

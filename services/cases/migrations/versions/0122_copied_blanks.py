@@ -8,8 +8,3 @@ down_revision = "0121"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE blank_forms ADD COLUMN copy_of uuid")
-
-
-def downgrade() -> None:
-    op.execute("DELETE FROM blank_forms WHERE copy_of IS NOT NULL")
-    op.execute("ALTER TABLE blank_forms DROP COLUMN copy_of")

@@ -46,9 +46,3 @@ def upgrade() -> None:
             )
     with op.get_context().autocommit_block():
         build_index(op, "cases_ended_by_update", f"cases (updated_at) WHERE {_ENDED}")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX cases_ended_by_update")
-    op.execute("DROP FUNCTION record_case_file_change CASCADE")
-    op.execute("DROP TABLE case_file_changes")

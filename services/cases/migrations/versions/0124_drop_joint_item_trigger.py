@@ -8,7 +8,3 @@ down_revision = "0123"
 
 def upgrade() -> None:
     op.execute("DROP FUNCTION IF EXISTS fill_joint_item CASCADE")
-
-
-def downgrade() -> None:
-    """Release 0.6 does not need it."""

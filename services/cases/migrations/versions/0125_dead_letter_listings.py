@@ -10,7 +10,3 @@ down_revision = "0124"
 
 def upgrade() -> None:
     create_dead_letter_listings(op)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE dead_letter_listings")

@@ -8,7 +8,3 @@ down_revision = "0125"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE result_links ADD COLUMN is_printed boolean")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE result_links DROP COLUMN is_printed")

@@ -11,7 +11,3 @@ def upgrade() -> None:
         "CREATE TABLE decision_grounds"
         " (result uuid PRIMARY KEY REFERENCES results ON DELETE CASCADE, content bytea NOT NULL)"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE decision_grounds")

@@ -12,8 +12,3 @@ def upgrade() -> None:
         "ALTER TABLE offers ADD COLUMN ticked_cases text[] NOT NULL DEFAULT '{}',"
         " ADD COLUMN has_other_name boolean NOT NULL DEFAULT false"
     )
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE offer_lists DROP COLUMN ticked")
-    op.execute("ALTER TABLE offers DROP COLUMN ticked_cases, DROP COLUMN has_other_name")

@@ -27,9 +27,3 @@ def upgrade() -> None:
         "CREATE TRIGGER reindex_holder AFTER UPDATE OF form ON cases FOR EACH ROW"
         " WHEN (OLD.form IS DISTINCT FROM NEW.form) EXECUTE FUNCTION reindex_holder()"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER reindex_holder ON cases")
-    op.execute("DROP FUNCTION reindex_holder")
-    op.execute("DROP TABLE case_holders")

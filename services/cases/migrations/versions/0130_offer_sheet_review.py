@@ -8,7 +8,3 @@ down_revision = "0129"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE offer_lists ADD COLUMN sheet_review jsonb")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE offer_lists DROP COLUMN sheet_review")

@@ -9,8 +9,3 @@ down_revision = "0130"
 def upgrade() -> None:
     op.execute("ALTER TABLE webhooks ADD COLUMN paused_at timestamptz, ADD COLUMN pause_ended_at timestamptz")
     op.execute("ALTER TABLE subscriptions ADD COLUMN filter_changed_at timestamptz, ADD COLUMN readers integer")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE subscriptions DROP COLUMN filter_changed_at, DROP COLUMN readers")
-    op.execute("ALTER TABLE webhooks DROP COLUMN paused_at, DROP COLUMN pause_ended_at")

@@ -8,7 +8,3 @@ down_revision = "0131"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE cases ADD COLUMN origins jsonb")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN origins")

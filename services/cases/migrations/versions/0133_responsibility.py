@@ -148,11 +148,3 @@ def _carry_over_dropped_months() -> None:
         """
     )
     op.execute(_LATE_CASES)
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE case_history DROP COLUMN responsible")
-    op.execute("DROP INDEX document_figures_by_month, finding_figures_by_month")
-    op.execute("DROP TRIGGER note_handovers ON successors")
-    op.execute("DROP FUNCTION note_handovers, date_handovers")
-    op.execute("DROP TABLE handover_periods, event_counts, decision_counts, counting_position")

@@ -8,7 +8,3 @@ down_revision = "0133"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE listed_items (code text, list_name text, PRIMARY KEY (code, list_name))")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE listed_items")

@@ -43,7 +43,3 @@ def upgrade() -> None:
         )
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE form_drafts, form_links, checked_forms, form_layouts")

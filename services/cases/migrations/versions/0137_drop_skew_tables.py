@@ -14,7 +14,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         op.execute("DROP FUNCTION IF EXISTS note_reopening CASCADE")
         op.execute("DROP TABLE IF EXISTS event_figures, decision_figures, figures_counted, reopenings")
-
-
-def downgrade() -> None:
-    """Release 0.7 needs none of them."""

@@ -8,7 +8,3 @@ down_revision = "0137"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE cases ADD COLUMN for_whom bytea")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN for_whom")

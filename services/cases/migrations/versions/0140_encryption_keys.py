@@ -20,7 +20,3 @@ def upgrade() -> None:
         );
         CREATE TABLE first_release (version text PRIMARY KEY)
     """)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE encryption_keys, first_release")

@@ -8,7 +8,3 @@ down_revision = "0140"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE import_withdrawals (code text PRIMARY KEY, version integer NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE import_withdrawals")

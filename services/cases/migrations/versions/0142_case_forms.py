@@ -35,16 +35,6 @@ def upgrade() -> None:
         build_index(op, "joint_parts_plain", "joint_parts (joint, item) WHERE form IS NOT NULL")
 
 
-def downgrade() -> None:
-    # this fails once a form is encrypted, before anything is dropped
-    op.execute("ALTER TABLE cases ALTER form SET NOT NULL")
-    _replace_check(f"(form IS NULL) <> ({_IS_WAITING})")
-    _replace_triggers("form", _IS_CHANGED)
-    op.execute("DROP INDEX cases_plain, joint_cases_plain, joint_parts_plain")
-    op.execute("ALTER TABLE cases DROP held_licence, DROP form_revision")
-    op.execute("DROP TABLE case_forms")
-
-
 def _replace_triggers(columns: str, condition: str) -> None:
     for name in ("count_anew", "recheck_evidence", "reindex_holder"):
         op.execute(

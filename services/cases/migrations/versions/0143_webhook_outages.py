@@ -8,7 +8,3 @@ down_revision = "0142"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE webhooks ADD COLUMN reported_until timestamptz")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE webhooks DROP COLUMN reported_until")

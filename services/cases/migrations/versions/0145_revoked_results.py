@@ -11,8 +11,3 @@ down_revision = "0144"
 def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "results_revoked", "results (item, number) WHERE status = 'revoked'")
-
-
-def downgrade() -> None:
-    with op.get_context().autocommit_block():
-        op.execute("DROP INDEX CONCURRENTLY IF EXISTS results_revoked")

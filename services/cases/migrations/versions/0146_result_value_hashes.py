@@ -22,7 +22,3 @@ def upgrade() -> None:
             "results_values",
             "results USING gin (value_hashes) WITH (fastupdate = off) WHERE value_hashes IS NOT NULL",
         )
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE results DROP COLUMN shape, DROP COLUMN value_hashes")

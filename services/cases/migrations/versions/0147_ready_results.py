@@ -13,8 +13,3 @@ def upgrade() -> None:
         build_index(
             op, "cases_of_applicant_ready", "cases (applicant) WHERE collection = 'ready' AND delivered_by IS NULL"
         )
-
-
-def downgrade() -> None:
-    with op.get_context().autocommit_block():
-        op.execute("DROP INDEX CONCURRENTLY IF EXISTS cases_of_applicant_ready")

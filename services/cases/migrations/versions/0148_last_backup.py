@@ -10,7 +10,3 @@ def upgrade() -> None:
     op.execute(
         "CREATE TABLE last_backup (id boolean PRIMARY KEY DEFAULT true CHECK (id), taken_at timestamptz NOT NULL)"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE last_backup")

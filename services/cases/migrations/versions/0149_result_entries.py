@@ -8,7 +8,3 @@ down_revision = "0148"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE result_entries (number text PRIMARY KEY REFERENCES cases, content bytea NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE result_entries")

@@ -8,7 +8,3 @@ down_revision = "0149"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE result_links ADD COLUMN record_type text NOT NULL DEFAULT ''")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE result_links DROP COLUMN record_type")

@@ -8,7 +8,3 @@ down_revision = "0150"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE cases ADD COLUMN begun_from text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN begun_from")

@@ -8,7 +8,3 @@ down_revision = "0151"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE service_additions (item text PRIMARY KEY, additions json NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE service_additions")

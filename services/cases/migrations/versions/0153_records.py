@@ -51,8 +51,3 @@ def upgrade() -> None:
         )
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE clerk_enquiries, record_counts, proof_seals, record_proofs, record_enquiries, record_types")
-    op.execute("ALTER TABLE registries DROP record_types, DROP max_requests, DROP region, DROP at_counter")

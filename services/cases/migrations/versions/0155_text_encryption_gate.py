@@ -13,8 +13,3 @@ def upgrade() -> None:
             ADD encrypts_texts boolean NOT NULL DEFAULT false;
         CREATE TABLE converted_tables (name text PRIMARY KEY, filenode bigint NOT NULL, rewritten_at timestamptz)
     """)
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE encryption_keys DROP is_verified_for_texts, DROP encrypts_texts")
-    op.execute("DROP TABLE converted_tables")

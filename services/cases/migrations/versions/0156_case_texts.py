@@ -75,18 +75,3 @@ def upgrade() -> None:
         build_index(op, "case_history_plain", "case_history (number, sequence) WHERE has_plain_text(note, details)")
         for table, column in _COLUMNS:
             build_index(op, f"{table}_plain_{column}", f"{table} (id) WHERE {column} NOT IN ('', '[encrypted]')")
-
-
-def downgrade() -> None:
-    # this fails once a text is encrypted, before anything is dropped
-    op.execute("ALTER TABLE case_texts ADD CONSTRAINT no_text_is_encrypted CHECK (false)")
-    op.execute(
-        "CREATE OR REPLACE FUNCTION refuse_change() RETURNS trigger LANGUAGE plpgsql"
-        " AS $$ BEGIN RAISE EXCEPTION 'the case history is append-only'; END $$"
-    )
-    for table, column in _COLUMNS:
-        op.execute(f"DROP INDEX {table}_plain_{column}")
-    op.execute("DROP INDEX case_history_plain")
-    op.execute("DROP FUNCTION has_plain_text, mask_details, mask_text")
-    op.execute("ALTER TABLE case_notes DROP hashed_with")
-    op.execute("DROP TABLE case_texts")

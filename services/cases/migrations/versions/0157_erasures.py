@@ -33,7 +33,3 @@ def upgrade() -> None:
         "CREATE TRIGGER case_file_changed AFTER UPDATE ON erasures FOR EACH ROW WHEN (NEW.status = 'erased')"
         " EXECUTE FUNCTION record_case_file_change()"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE erasures")

@@ -11,7 +11,3 @@ def upgrade() -> None:
         "ALTER TABLE result_links ADD COLUMN once_per text NOT NULL DEFAULT '',"
         " ADD COLUMN benefit text NOT NULL DEFAULT ''"
     )
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE result_links DROP COLUMN once_per, DROP COLUMN benefit")

@@ -24,10 +24,3 @@ def upgrade() -> None:
         )
         op.execute("ALTER TABLE case_notices ADD IF NOT EXISTS code_hash bytea")
         build_index(op, "case_notices_code", "case_notices (code_hash) WHERE code_hash IS NOT NULL")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE case_notices DROP code_hash")
-    op.execute("DELETE FROM proof_seals WHERE id NOT IN (SELECT id FROM record_proofs)")
-    op.execute("ALTER TABLE proof_seals DROP due_since, ADD FOREIGN KEY (id) REFERENCES record_proofs")
-    op.execute("ALTER TABLE cases DROP promised_extension, DROP statutory_extension")

@@ -9,8 +9,3 @@ down_revision = "0160"
 def upgrade() -> None:
     op.execute("ALTER TABLE registries ADD COLUMN for_applications boolean NOT NULL DEFAULT false")
     op.execute("ALTER TABLE record_enquiries ADD COLUMN evidence uuid")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE record_enquiries DROP COLUMN evidence")
-    op.execute("ALTER TABLE registries DROP COLUMN for_applications")

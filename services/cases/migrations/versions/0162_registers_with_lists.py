@@ -8,7 +8,3 @@ down_revision = "0161"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE registries ADD COLUMN gives_lists boolean NOT NULL DEFAULT false")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE registries DROP COLUMN gives_lists")

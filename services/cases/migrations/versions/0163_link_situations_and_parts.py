@@ -14,9 +14,3 @@ def upgrade() -> None:
             ADD COLUMN parts jsonb NOT NULL DEFAULT '[]'
         """
     )
-
-
-def downgrade() -> None:
-    # without its situations, a link would hold in all of them
-    op.execute("DELETE FROM document_links WHERE own_in <> '{}'")
-    op.execute("ALTER TABLE document_links DROP COLUMN own_in, DROP COLUMN parts")

@@ -8,7 +8,3 @@ down_revision = "0163"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE registry_questions ADD COLUMN accepts_list boolean NOT NULL DEFAULT false")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE registry_questions DROP COLUMN accepts_list")

@@ -8,7 +8,3 @@ down_revision = "0164"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE evidence ADD COLUMN objection bytea")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE evidence DROP COLUMN objection")

@@ -8,7 +8,3 @@ down_revision = "0165"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE cases ADD COLUMN is_by_representative boolean NOT NULL DEFAULT false")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN is_by_representative")

@@ -8,7 +8,3 @@ down_revision = "0166"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE cases ADD COLUMN held_until date")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE cases DROP COLUMN held_until")

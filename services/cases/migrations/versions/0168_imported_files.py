@@ -8,7 +8,3 @@ down_revision = "0167"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE attachments ADD COLUMN is_imported boolean NOT NULL DEFAULT false")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE attachments DROP COLUMN is_imported")

@@ -28,8 +28,3 @@ def upgrade() -> None:
             "cases_of_filing_hall",
             f"cases (filed_hall, number) INCLUDE (region, {_FILTERED_BY}) WHERE filed_hall IS NOT NULL",
         )
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX cases_of_region, cases_of_filing_hall")
-    op.execute("DROP TABLE looked_up_cases")

@@ -26,7 +26,3 @@ _LINK = """
 def upgrade() -> None:
     op.execute(_REVOKE)
     op.execute(_LINK)
-
-
-def downgrade() -> None:
-    """The schema is unchanged."""

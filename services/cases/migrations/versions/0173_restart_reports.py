@@ -26,7 +26,3 @@ _RESTART = """
 def upgrade() -> None:
     op.execute(_RESTART)
     op.execute("ALTER TABLE counting_position DROP COLUMN has_restarted_reports")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE counting_position ADD COLUMN has_restarted_reports boolean NOT NULL DEFAULT false")

@@ -26,15 +26,3 @@ def upgrade() -> None:
         ALTER TABLE joint_cases ALTER request_digest SET DEFAULT ''
     """)
     request_conversions(op, "encrypt-forms", "encrypt-texts")
-
-
-def downgrade() -> None:
-    op.execute("""
-        CREATE TABLE first_release (version text PRIMARY KEY);
-        ALTER TABLE encryption_keys
-            ADD is_verified_for_texts boolean NOT NULL DEFAULT false,
-            ADD encrypts_texts boolean NOT NULL DEFAULT false;
-        ALTER TABLE converted_tables ADD filenode bigint NOT NULL DEFAULT 0;
-        ALTER TABLE cases ALTER request_digest DROP DEFAULT;
-        ALTER TABLE joint_cases ALTER request_digest DROP DEFAULT
-    """)

@@ -9,7 +9,3 @@ down_revision = "0174"
 def upgrade() -> None:
     op.execute("UPDATE case_notes SET words = NULL WHERE cardinality(words) = 500")
     op.execute("DELETE FROM schedule WHERE name = 'reindex-long-notes'")
-
-
-def downgrade() -> None:
-    """The schema is unchanged."""

@@ -18,7 +18,3 @@ def upgrade() -> None:
     request_conversions(op, "recount-deadlines")
     request_conversions(op, "name-issuers")
     request_conversions(op, "index-results")
-
-
-def downgrade() -> None:
-    """The schema is unchanged."""

@@ -8,7 +8,3 @@ down_revision = "0176"
 
 def upgrade() -> None:
     op.execute("DROP FUNCTION recheck_evidence CASCADE")
-
-
-def downgrade() -> None:
-    """Only replicas of release 0.3 needed it."""

@@ -9,7 +9,3 @@ down_revision = "0178"
 def upgrade() -> None:
     op.execute("ALTER TABLE cases VALIDATE CONSTRAINT cases_status_check")
     op.execute("ALTER TABLE evidence VALIDATE CONSTRAINT evidence_origin_check")
-
-
-def downgrade() -> None:
-    """The checks stay valid."""

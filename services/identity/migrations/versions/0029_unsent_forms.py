@@ -20,7 +20,3 @@ def upgrade() -> None:
     )
     for column in ("subject", "clerk", "kept_at"):
         op.execute(f"CREATE INDEX ix_unsent_forms_{column} ON unsent_forms ({column})")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE unsent_forms")

@@ -12,10 +12,3 @@ def upgrade() -> None:
     op.execute("ALTER TABLE recovery_attempts ADD locale text")
     op.execute("ALTER TABLE recoveries ADD locale text")
     op.execute("ALTER TABLE security_notices ADD locale text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE security_notices DROP locale")
-    op.execute("ALTER TABLE recoveries DROP locale")
-    op.execute("ALTER TABLE recovery_attempts DROP locale")
-    op.execute("ALTER TABLE accounts DROP language_chosen")

@@ -8,7 +8,3 @@ down_revision = "0030"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE identifiers ADD unreachable_at timestamptz")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE identifiers DROP unreachable_at")

@@ -24,7 +24,3 @@ def upgrade() -> None:
     op.execute("CREATE UNIQUE INDEX endpoints_address ON endpoints (channel, address_hash)")
     for column in ("subject", "sid"):
         op.execute(f"CREATE INDEX ix_endpoints_{column} ON endpoints ({column})")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE endpoints")

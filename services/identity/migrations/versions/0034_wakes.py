@@ -11,8 +11,3 @@ down_revision = "0033"
 
 def upgrade() -> None:
     wake_on_insert(op, "logout_notices")
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER wake ON logout_notices")
-    op.execute("DROP FUNCTION wake")

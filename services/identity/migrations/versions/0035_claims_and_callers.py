@@ -9,7 +9,3 @@ down_revision = "0034"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE one_time_codes ADD is_claim boolean, ADD asked_from text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE one_time_codes DROP is_claim, DROP asked_from")

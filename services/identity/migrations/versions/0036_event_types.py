@@ -12,7 +12,3 @@ down_revision = "0035"
 
 def upgrade() -> None:
     create_event_types(op)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE event_types")

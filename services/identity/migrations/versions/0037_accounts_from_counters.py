@@ -15,8 +15,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "accounts_joined", "accounts (joined_to) WHERE joined_to IS NOT NULL")
         build_index(op, "access_log_of_counters", "access_log (at, id) WHERE what = 'account'")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX access_log_of_counters")
-    op.execute("ALTER TABLE accounts DROP COLUMN joined_to")

@@ -42,16 +42,3 @@ def upgrade() -> None:
         """
     )
     op.execute("ALTER TABLE mandates VALIDATE CONSTRAINT mandates_scope")
-
-
-def downgrade() -> None:
-    op.execute(
-        """
-        ALTER TABLE mandates
-            DROP CONSTRAINT mandates_scope,
-            ADD CONSTRAINT mandates_check1
-                CHECK ((kind = 'authorisation') = ((item IS NULL) <> (number IS NULL))) NOT VALID,
-            ADD CONSTRAINT mandates_check2 CHECK ((kind = 'guardianship') = (confirmed_by IS NOT NULL)) NOT VALID
-        """
-    )
-    op.execute("DROP TABLE mandate_requests")

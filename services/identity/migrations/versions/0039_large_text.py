@@ -8,7 +8,3 @@ down_revision = "0038"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE accounts ADD COLUMN large_text boolean")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE accounts DROP COLUMN large_text")

@@ -2,7 +2,7 @@
 
 from alembic import op
 
-from chassis.tables import create_changes, drop_changes
+from chassis.tables import create_changes
 
 revision = "0040"
 down_revision = "0039"
@@ -10,7 +10,3 @@ down_revision = "0039"
 
 def upgrade() -> None:
     create_changes(op)
-
-
-def downgrade() -> None:
-    drop_changes(op)

@@ -13,7 +13,3 @@ def upgrade() -> None:
     op.execute("ALTER TABLE one_time_codes ADD COLUMN IF NOT EXISTS series text")
     with op.get_context().autocommit_block():
         build_index(op, "one_time_codes_series", "one_time_codes (series) WHERE series IS NOT NULL")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE one_time_codes DROP COLUMN series")

@@ -11,9 +11,3 @@ _KEY = "ALTER TABLE security_notice_addresses DROP CONSTRAINT security_notice_ad
 def upgrade() -> None:
     op.execute("ALTER TABLE security_notice_addresses ADD is_displaced boolean NOT NULL DEFAULT false")
     op.execute(_KEY.format("notice, kind, is_former, is_displaced"))
-
-
-def downgrade() -> None:
-    op.execute("DELETE FROM security_notice_addresses WHERE is_displaced")
-    op.execute(_KEY.format("notice, kind, is_former"))
-    op.execute("ALTER TABLE security_notice_addresses DROP is_displaced")

@@ -9,7 +9,3 @@ down_revision = "0042"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE mandates ADD client text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE mandates DROP client")

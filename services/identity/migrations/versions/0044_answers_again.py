@@ -16,8 +16,3 @@ def upgrade() -> None:
         sa.Column("public_jwk", JSONB, nullable=False),
         sa.Column("removed_at", sa.DateTime(timezone=True), nullable=False),
     )
-
-
-def downgrade() -> None:
-    op.drop_table("former_signing_keys")
-    op.drop_column("pushed_requests", "answer")

@@ -50,9 +50,3 @@ def upgrade() -> None:
     op.execute("CREATE INDEX ix_upstream_arrivals_expires_at ON upstream_arrivals (expires_at)")
     op.execute("ALTER TABLE browser_sessions ADD COLUMN proved_at timestamptz")
     op.execute("ALTER TABLE pending_sign_ins ADD COLUMN proved_at timestamptz")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE pending_sign_ins DROP COLUMN proved_at")
-    op.execute("ALTER TABLE browser_sessions DROP COLUMN proved_at")
-    op.execute("DROP TABLE upstream_arrivals, upstream_links, upstreams")

@@ -32,7 +32,3 @@ def upgrade() -> None:
         """
     )
     op.execute("CREATE INDEX ix_office_posts_upstream ON office_posts (upstream)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE office_posts, offices")

@@ -8,7 +8,3 @@ down_revision = "0047"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE clients ADD COLUMN hall text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE clients DROP COLUMN hall")

@@ -51,11 +51,3 @@ def upgrade() -> None:
         "CREATE TRIGGER forget_office_token AFTER DELETE ON upstream_links"
         " FOR EACH ROW EXECUTE FUNCTION forget_office_token()"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP FUNCTION forget_office_token CASCADE")
-    op.execute("DROP TABLE office_revocations")
-    op.execute("ALTER TABLE office_posts DROP COLUMN sign_out_hint, DROP COLUMN check_error")
-    op.execute("ALTER TABLE accounts DROP COLUMN paused_roles")
-    op.execute("ALTER TABLE upstreams DROP COLUMN added_options")

@@ -9,8 +9,3 @@ down_revision = "0049"
 def upgrade() -> None:
     op.execute("ALTER TABLE pending_sign_ins ADD COLUMN needs_phone boolean NOT NULL DEFAULT false")
     op.execute("ALTER TABLE upstream_links ADD COLUMN tells_time boolean")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE upstream_links DROP COLUMN tells_time")
-    op.execute("ALTER TABLE pending_sign_ins DROP COLUMN needs_phone")

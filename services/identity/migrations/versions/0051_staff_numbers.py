@@ -8,7 +8,3 @@ down_revision = "0050"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE accounts ADD COLUMN staff_number text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE accounts DROP COLUMN staff_number")

@@ -8,7 +8,3 @@ down_revision = "0051"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE first_operator_links (code_hash text PRIMARY KEY, expires_at timestamptz NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE first_operator_links")

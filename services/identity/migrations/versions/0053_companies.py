@@ -50,9 +50,3 @@ def upgrade() -> None:
             CHECK (NOT starts_with(subject, 'company:') OR password_hash IS NULL AND roles = '{}')
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE accounts DROP CONSTRAINT companies_cannot_sign_in")
-    op.execute("ALTER TABLE visits DROP COLUMN membership")
-    op.execute("DROP TABLE company_members, companies, finished_releases")

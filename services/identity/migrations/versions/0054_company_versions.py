@@ -8,7 +8,3 @@ down_revision = "0053"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE companies ADD COLUMN version integer NOT NULL DEFAULT 0")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE companies DROP COLUMN version")

@@ -27,9 +27,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         waiting = "closed_at IS NOT NULL AND erased_at IS NULL AND joined_to IS NULL"
         build_index(op, "accounts_to_erase", f"accounts (closed_at) WHERE {waiting}")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE accounts DROP COLUMN erased_at")
-    op.execute("ALTER TABLE security_notices DROP COLUMN sealed_code")
-    op.execute("DROP TABLE invited_identifiers")

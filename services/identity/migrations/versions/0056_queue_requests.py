@@ -11,7 +11,3 @@ down_revision = "0055"
 def upgrade() -> None:
     create_queue_requests(op)
     create_dead_letter_listings(op)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE dead_letter_listings, queue_requests")

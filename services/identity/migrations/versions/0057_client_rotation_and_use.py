@@ -16,15 +16,3 @@ def upgrade() -> None:
             ADD COLUMN use_recorded_since timestamptz NOT NULL DEFAULT now()
         """
     )
-
-
-def downgrade() -> None:
-    op.execute(
-        """
-        ALTER TABLE clients
-            DROP COLUMN previous_secret_hash,
-            DROP COLUMN previous_secret_ends_at,
-            DROP COLUMN last_used_at,
-            DROP COLUMN use_recorded_since
-        """
-    )

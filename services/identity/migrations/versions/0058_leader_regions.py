@@ -8,7 +8,3 @@ down_revision = "0057"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE accounts ADD COLUMN region text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE accounts DROP COLUMN region")

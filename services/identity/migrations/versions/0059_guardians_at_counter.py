@@ -9,8 +9,3 @@ down_revision = "0058"
 def upgrade() -> None:
     op.execute("ALTER TABLE mandates ADD COLUMN proof text")
     op.execute("ALTER TABLE visits ADD COLUMN guardianship uuid")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE visits DROP COLUMN guardianship")
-    op.execute("ALTER TABLE mandates DROP COLUMN proof")

@@ -10,7 +10,3 @@ down_revision = "0059"
 
 def upgrade() -> None:
     add_event_to_inbox_cursor(op)
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE inbox_cursor DROP COLUMN event_id, DROP COLUMN event_sequence")

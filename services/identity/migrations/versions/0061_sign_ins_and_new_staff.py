@@ -39,8 +39,3 @@ def upgrade() -> None:
         build_index(op, "access_log_by_time", "access_log (at, id)")
         build_index(op, "access_log_of_viewer", "access_log (viewer, at, id)")
         build_index(op, "access_log_of_failures", "access_log (at, id) WHERE what = 'sign-in-failed'")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX access_log_by_time, access_log_of_viewer, access_log_of_failures")
-    op.execute("DROP TABLE failed_sign_ins, new_staff")

@@ -8,7 +8,3 @@ down_revision = "0061"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE new_staff ADD COLUMN reason text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE new_staff DROP COLUMN reason")

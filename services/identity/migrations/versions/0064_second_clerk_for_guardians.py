@@ -27,15 +27,3 @@ def upgrade() -> None:
         "CREATE INDEX guardianships_waiting ON mandates (created_at, id)"
         " WHERE kind = 'guardianship' AND accepted_at IS NULL AND ended_at IS NULL"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX guardianships_waiting")
-    op.execute("DELETE FROM schedule WHERE name = 'review-guardianship'")
-    op.execute("UPDATE mandates SET accepted_at = created_at WHERE rests_since IS NOT NULL")
-    # the older schema cannot say that a guardianship waits
-    op.execute(
-        "UPDATE mandates SET ended_at = now(), ended_by = 'clerk'"
-        " WHERE kind = 'guardianship' AND accepted_at IS NULL AND ended_at IS NULL"
-    )
-    op.execute("ALTER TABLE mandates DROP COLUMN countersigned_by, DROP COLUMN rests_since")

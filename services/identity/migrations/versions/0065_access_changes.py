@@ -66,9 +66,3 @@ def upgrade() -> None:
             f"CREATE TRIGGER record_access_change AFTER {event} ON {table} FOR EACH ROW WHEN ({condition})"
             f" EXECUTE FUNCTION record_access_change('{kind}', '{column}')"
         )
-
-
-def downgrade() -> None:
-    op.execute("DROP FUNCTION record_access_change CASCADE")
-    op.execute("DROP TABLE access_changes")
-    op.execute("ALTER TABLE clients DROP COLUMN generation")

@@ -8,8 +8,3 @@ down_revision = "0066"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE accounts DROP COLUMN email")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE accounts ADD COLUMN email text")
-    op.execute("CREATE INDEX accounts_plain_email ON accounts (subject) WHERE email IS NOT NULL")

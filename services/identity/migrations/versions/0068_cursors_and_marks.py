@@ -2,7 +2,7 @@
 
 from alembic import op
 
-from chassis.tables import delete_outdated_dead_letters, drop_event_sequence, restore_event_sequence
+from chassis.tables import delete_outdated_dead_letters, drop_event_sequence
 
 revision = "0068"
 down_revision = "0067"
@@ -11,7 +11,3 @@ down_revision = "0067"
 def upgrade() -> None:
     drop_event_sequence(op)
     delete_outdated_dead_letters(op)
-
-
-def downgrade() -> None:
-    restore_event_sequence(op)

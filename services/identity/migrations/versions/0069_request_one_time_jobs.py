@@ -15,7 +15,3 @@ def upgrade() -> None:
     op.execute("DELETE FROM schedule WHERE name = 'upgrade-finished'")
     request_conversions(op, "announce-companies")
     request_conversions(op, "review-guardianships")
-
-
-def downgrade() -> None:
-    """The schema is unchanged."""

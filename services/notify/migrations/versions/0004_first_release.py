@@ -11,7 +11,3 @@ down_revision = None
 def upgrade() -> None:
     create_inbox(op)
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    raise NotImplementedError("nothing came before the first release")

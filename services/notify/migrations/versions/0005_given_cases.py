@@ -9,8 +9,3 @@ down_revision = "0004"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE escalations ADD COLUMN told text NOT NULL DEFAULT 'case.escalated'")
-
-
-def downgrade() -> None:
-    op.execute("DELETE FROM escalations WHERE told <> 'case.escalated'")
-    op.execute("ALTER TABLE escalations DROP COLUMN told")

@@ -10,9 +10,3 @@ down_revision = "0005"
 
 def upgrade() -> None:
     wake_on_insert(op, "deliveries", "escalations")
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER wake ON deliveries")
-    op.execute("DROP TRIGGER wake ON escalations")
-    op.execute("DROP FUNCTION wake")

@@ -18,8 +18,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         for name, definition in INDEXES.items():
             build_index(op, name, definition)
-
-
-def downgrade() -> None:
-    for name in INDEXES:
-        op.execute(f"DROP INDEX {name}")

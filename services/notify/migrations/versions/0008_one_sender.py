@@ -26,10 +26,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "deliveries_waiting", "deliveries (channel, next_attempt_at) WHERE status = 'pending'")
         op.execute("DROP INDEX CONCURRENTLY IF EXISTS deliveries_due")
-
-
-def downgrade() -> None:
-    op.execute("CREATE INDEX deliveries_due ON deliveries (next_attempt_at) WHERE status = 'pending'")
-    op.execute("DROP INDEX deliveries_waiting")
-    op.execute("DROP TABLE providers")
-    op.execute("ALTER TABLE deliveries DROP COLUMN provider, DROP COLUMN reference")

@@ -13,11 +13,3 @@ def upgrade() -> None:
         " CHECK (status IN ('pending', 'sent', 'delivered', 'failed')) NOT VALID"
     )
     op.execute("ALTER TABLE deliveries VALIDATE CONSTRAINT deliveries_status_check")
-
-
-def downgrade() -> None:
-    op.execute("UPDATE deliveries SET status = 'sent' WHERE status = 'delivered'")
-    op.execute("ALTER TABLE deliveries DROP CONSTRAINT deliveries_status_check")
-    op.execute(
-        "ALTER TABLE deliveries ADD CONSTRAINT deliveries_status_check CHECK (status IN ('pending', 'sent', 'failed'))"
-    )

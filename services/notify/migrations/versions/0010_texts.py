@@ -30,9 +30,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         # for deleting old deliveries
         build_index(op, "deliveries_ended", "deliveries (created_at) WHERE status <> 'pending'")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX deliveries_ended")
-    op.execute("ALTER TABLE deliveries DROP COLUMN text_version")
-    op.execute("DROP TABLE message_texts")

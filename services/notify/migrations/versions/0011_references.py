@@ -11,7 +11,3 @@ down_revision = "0010"
 def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "deliveries_of_reference", "deliveries (reference, provider) WHERE reference IS NOT NULL")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX deliveries_of_reference")

@@ -44,16 +44,3 @@ def _add_columns_and_tables() -> None:
         """
     )
     op.execute("ALTER TABLE deliveries ADD COLUMN listed_in uuid")
-
-
-def downgrade() -> None:
-    op.execute("DELETE FROM deliveries WHERE channel IN ('listed-mail', 'digest-mail')")
-    op.execute("ALTER TABLE deliveries DROP COLUMN listed_in")
-    op.execute("DROP TABLE unsubscribe_tokens")
-    op.execute("DROP TABLE news_channels")
-    op.execute(
-        "ALTER TABLE preferences DROP COLUMN topics, DROP COLUMN time_zone, DROP COLUMN quiet_hours, DROP COLUMN digest"
-    )
-    op.execute("UPDATE preferences SET locale = 'zh-Hans' WHERE locale IS NULL")
-    op.execute("ALTER TABLE preferences ALTER COLUMN locale SET NOT NULL")
-    op.execute("DROP TABLE schedule")

@@ -49,7 +49,3 @@ def upgrade() -> None:
         )
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE bulletin_versions, bulletins")

@@ -9,7 +9,3 @@ down_revision = "0013"
 
 def upgrade() -> None:
     op.execute("CREATE TRIGGER wake AFTER INSERT ON bulletin_versions FOR EACH STATEMENT EXECUTE FUNCTION wake()")
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER wake ON bulletin_versions")

@@ -30,7 +30,3 @@ def upgrade() -> None:
     op.execute(
         "CREATE INDEX bulletin_files_unused ON bulletin_files (begun_at) WHERE part IS NULL OR abandoned_at IS NOT NULL"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE bulletin_files")

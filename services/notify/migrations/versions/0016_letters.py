@@ -25,14 +25,3 @@ def upgrade() -> None:
             "deliveries_to_post",
             "deliveries (department, created_at) WHERE channel = 'letter' AND status IN ('pending', 'printed')",
         )
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX deliveries_to_post")
-    op.execute("DELETE FROM deliveries WHERE channel = 'letter'")
-    op.execute("ALTER TABLE deliveries DROP CONSTRAINT deliveries_status_check")
-    op.execute(
-        "ALTER TABLE deliveries ADD CONSTRAINT deliveries_status_check"
-        " CHECK (status IN ('pending', 'sent', 'delivered', 'failed'))"
-    )
-    op.execute("ALTER TABLE deliveries DROP COLUMN halls, DROP COLUMN printed_at")

@@ -15,7 +15,3 @@ def upgrade() -> None:
             "deliveries_of_invitations",
             "deliveries (recipient, sent_at) WHERE event IN ('rating.invited', 'rating.reminded')",
         )
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX deliveries_of_invitations")

@@ -9,7 +9,3 @@ down_revision = "0018"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE deliveries ADD COLUMN unanswered integer NOT NULL DEFAULT 0")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE deliveries DROP COLUMN unanswered")

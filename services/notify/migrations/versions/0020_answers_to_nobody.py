@@ -11,7 +11,3 @@ _FORMER = "event IN ('rater.answered', 'rater.asked')"
 def upgrade() -> None:
     for table in ("deliveries", "messages"):
         op.execute(f"DELETE FROM {table} WHERE {_FORMER}")  # noqa: S608 - the names are our own
-
-
-def downgrade() -> None:
-    """Do nothing, because the deleted rows cannot be restored."""

@@ -20,8 +20,3 @@ def upgrade() -> None:
         EXECUTE FUNCTION wake_for_code()
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER wake_for_code ON deliveries")
-    op.execute("DROP FUNCTION wake_for_code")

@@ -9,7 +9,3 @@ down_revision = "0021"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE deliveries ALTER created_at SET DEFAULT clock_timestamp()")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE deliveries ALTER created_at SET DEFAULT now()")

@@ -45,8 +45,3 @@ def upgrade() -> None:
         said |= shipped["first"]
     values = {"about": list(said), "said": [json.dumps(texts, ensure_ascii=False) for texts in said.values()]}
     connection.execute(_KEEP, values)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE wordings")
-    op.execute("ALTER TABLE messages DROP COLUMN text_version, DROP COLUMN wording")

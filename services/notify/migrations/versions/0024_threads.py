@@ -14,9 +14,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "messages_of_matter", "messages (recipient, number, at DESC)")
         build_index(op, "messages_unread", "messages (recipient) WHERE read_at IS NULL")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX messages_of_matter")
-    op.execute("DROP INDEX messages_unread")
-    op.execute("ALTER TABLE messages DROP COLUMN answer_by")

@@ -2,7 +2,7 @@
 
 from alembic import op
 
-from chassis.tables import create_changes, drop_changes
+from chassis.tables import create_changes
 
 revision = "0025"
 down_revision = "0024"
@@ -10,7 +10,3 @@ down_revision = "0024"
 
 def upgrade() -> None:
     create_changes(op)
-
-
-def downgrade() -> None:
-    drop_changes(op)

@@ -8,7 +8,3 @@ down_revision = "0025"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE deliveries ADD COLUMN correlation_id text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE deliveries DROP COLUMN correlation_id")

@@ -70,7 +70,3 @@ STATEMENTS = (ASK_AGAIN, LIST_AGAIN, FORGET_OLD, PLAN_DIGESTS)
 def upgrade() -> None:
     for statement in STATEMENTS:
         op.execute(statement)
-
-
-def downgrade() -> None:
-    """Do nothing, because these messages are like all others."""

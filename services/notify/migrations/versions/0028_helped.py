@@ -8,7 +8,3 @@ down_revision = "0027"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE messages ADD COLUMN is_helped boolean NOT NULL DEFAULT false")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE messages DROP COLUMN is_helped")

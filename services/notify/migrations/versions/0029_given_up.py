@@ -11,7 +11,3 @@ down_revision = "0028"
 def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "deliveries_given_up", "deliveries (next_attempt_at) WHERE status = 'failed'")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX deliveries_given_up")

@@ -24,8 +24,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         op.execute(SEND_AGAIN)
         build_index(op, "messages_asking", "messages (answer_by) WHERE answer_by IS NOT NULL")
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX messages_asking")
-    op.execute("ALTER TABLE messages DROP COLUMN reach")

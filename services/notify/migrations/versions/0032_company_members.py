@@ -11,7 +11,3 @@ def upgrade() -> None:
         "CREATE TABLE company_members (company text, account text, items text[] NOT NULL,"
         " PRIMARY KEY (company, account))"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE company_members")

@@ -12,9 +12,3 @@ def upgrade() -> None:
     op.execute(
         "CREATE TABLE bookings (ticket text PRIMARY KEY, starts_at timestamptz, changed_at timestamptz NOT NULL)"
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE bookings")
-    op.execute("ALTER TABLE deliveries DROP COLUMN ticket")
-    op.execute("ALTER TABLE messages DROP COLUMN ticket")

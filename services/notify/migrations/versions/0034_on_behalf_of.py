@@ -49,11 +49,3 @@ def upgrade() -> None:
             " AND reach IS DISTINCT FROM 'reached'",
         )
         build_index(op, "deliveries_bounced", "deliveries (created_at) WHERE last_error LIKE 'undelivered%'")
-
-
-def downgrade() -> None:
-    op.execute("DROP FUNCTION IF EXISTS fill_on_behalf_of CASCADE")
-    op.execute("DROP INDEX messages_unconfirmed, deliveries_bounced")
-    op.execute("DROP TABLE company_names, bundle_parts")
-    op.execute("ALTER TABLE messages DROP COLUMN on_behalf_of")
-    op.execute("ALTER TABLE deliveries DROP COLUMN on_behalf_of")

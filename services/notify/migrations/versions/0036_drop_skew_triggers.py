@@ -12,7 +12,3 @@ def upgrade() -> None:
         op.execute("DROP TRIGGER IF EXISTS fill_on_behalf_of ON messages")
         op.execute("DROP TRIGGER IF EXISTS fill_on_behalf_of ON deliveries")
         op.execute("DROP FUNCTION IF EXISTS fill_on_behalf_of")
-
-
-def downgrade() -> None:
-    """Release 0.6 does not need them."""

@@ -8,7 +8,3 @@ down_revision = "0036"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE deliveries ADD COLUMN traceparent text")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE deliveries DROP COLUMN traceparent")

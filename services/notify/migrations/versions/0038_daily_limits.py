@@ -8,7 +8,3 @@ down_revision = "0037"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE providers ADD COLUMN counted_on date, ADD COLUMN day_count integer NOT NULL DEFAULT 0")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE providers DROP COLUMN counted_on, DROP COLUMN day_count")

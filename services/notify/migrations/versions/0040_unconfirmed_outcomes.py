@@ -15,8 +15,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         build_index(op, "messages_watched", DEFINITION.format(events=f"{EVENTS}, 'case.answered', 'case.acknowledged'"))
         op.execute("DROP INDEX CONCURRENTLY IF EXISTS messages_unconfirmed")
-
-
-def downgrade() -> None:
-    op.execute(f"CREATE INDEX messages_unconfirmed ON {DEFINITION.format(events=EVENTS)}")
-    op.execute("DROP INDEX messages_watched")

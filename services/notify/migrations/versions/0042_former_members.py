@@ -23,7 +23,3 @@ DELETE = """
 
 def upgrade() -> None:
     op.execute(DELETE)
-
-
-def downgrade() -> None:
-    """The schema is unchanged."""

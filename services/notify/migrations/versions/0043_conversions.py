@@ -10,7 +10,3 @@ down_revision = "0042"
 
 def upgrade() -> None:
     op.execute(CREATE_CONVERSIONS)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE conversions")

@@ -2,7 +2,7 @@
 
 from alembic import op
 
-from chassis.tables import drop_event_sequence, restore_event_sequence
+from chassis.tables import drop_event_sequence
 
 revision = "0044"
 down_revision = "0043"
@@ -10,7 +10,3 @@ down_revision = "0043"
 
 def upgrade() -> None:
     drop_event_sequence(op)
-
-
-def downgrade() -> None:
-    restore_event_sequence(op)

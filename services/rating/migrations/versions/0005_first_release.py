@@ -14,7 +14,3 @@ def upgrade() -> None:
     create_inbox(op)
     create_schedule(op)
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    raise NotImplementedError("nothing came before the first release")

@@ -10,7 +10,3 @@ down_revision = "0005"
 
 def upgrade() -> None:
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE matter_entries, matters")

@@ -10,7 +10,3 @@ down_revision = "0008"
 
 def upgrade() -> None:
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE published_messages, messages")

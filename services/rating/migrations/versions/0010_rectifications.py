@@ -20,8 +20,3 @@ def upgrade() -> None:
         """
     )
     op.execute("CREATE INDEX rectifications_of_opinion ON rectifications (opinion)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE rectifications")
-    op.execute("DELETE FROM matters WHERE kind = 'rectification'")

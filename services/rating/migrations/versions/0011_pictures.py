@@ -29,7 +29,3 @@ def upgrade() -> None:
     )
     op.execute("CREATE INDEX pictures_of_matter ON pictures (matter) WHERE matter IS NOT NULL")
     op.execute("CREATE INDEX pictures_unused ON pictures (begun_at) WHERE begun_at IS NOT NULL OR is_unwanted")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE pictures")

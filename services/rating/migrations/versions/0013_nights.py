@@ -11,11 +11,3 @@ down_revision = "0012"
 
 def upgrade() -> None:
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    op.execute("DELETE FROM schedule WHERE name IN ('night', 'raters-asked')")
-    op.execute("DROP FUNCTION detach_former_ratings, lock_ratings")
-    op.execute("ALTER TABLE anonymous_ratings DROP COLUMN is_detached")
-    op.execute("DROP TABLE next_figures, rated_anonymously, waiting_ratings, held_back_ratings")
-    op.execute("ALTER TABLE encounters DROP COLUMN kept_at")

@@ -15,9 +15,3 @@ def upgrade() -> None:
         build_index_of_limits(op, ["message-limit", "rectification-limit", "message-silence"])
     create_staff_posts(op)
     create_calendar_revision(op)
-
-
-def downgrade() -> None:
-    op.execute("DROP INDEX schedule_calendar")
-    op.execute("DROP TABLE calendar_in_force, staff_posts")
-    op.execute("DROP INDEX matters_in_hand")

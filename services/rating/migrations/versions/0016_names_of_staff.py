@@ -9,7 +9,3 @@ down_revision = "0015"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE matter_staff (subject text PRIMARY KEY, department text NOT NULL, name text NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE matter_staff")

@@ -13,8 +13,3 @@ down_revision = "0017"
 
 def upgrade() -> None:
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    op.execute("DROP TRIGGER name_asker ON matters")
-    op.execute("DROP FUNCTION name_asker")

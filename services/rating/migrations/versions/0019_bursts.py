@@ -10,8 +10,3 @@ down_revision = "0018"
 
 def upgrade() -> None:
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE burst_checks")
-    op.execute("ALTER TABLE waiting_ratings DROP COLUMN burst")

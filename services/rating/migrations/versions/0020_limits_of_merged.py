@@ -10,8 +10,3 @@ down_revision = "0019"
 
 def upgrade() -> None:
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    for column in ("is_at_front_office", "own_due_on", "own_due_stage"):
-        op.execute(f"ALTER TABLE messages DROP COLUMN {column}")

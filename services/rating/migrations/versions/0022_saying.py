@@ -10,7 +10,3 @@ down_revision = "0021"
 
 def upgrade() -> None:
     run_script(op, __file__)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE said_groups, said_months")

@@ -10,7 +10,3 @@ down_revision = "0022"
 
 def upgrade() -> None:
     create_city_copy(op)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE city_copy")

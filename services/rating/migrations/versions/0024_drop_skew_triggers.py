@@ -11,7 +11,3 @@ def upgrade() -> None:
     with op.get_context().autocommit_block():
         op.execute("DROP FUNCTION IF EXISTS count_rating CASCADE")
         op.execute("DROP FUNCTION IF EXISTS name_asker CASCADE")
-
-
-def downgrade() -> None:
-    """Release 0.5 needs neither."""

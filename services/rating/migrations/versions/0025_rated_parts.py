@@ -8,7 +8,3 @@ down_revision = "0024"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE rated_parts (number text PRIMARY KEY, joint_item text NOT NULL)")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE rated_parts")

@@ -25,9 +25,3 @@ def upgrade() -> None:
         WHERE answers.id = published_messages.id AND answers.department <> published_messages.department
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE encounters DROP COLUMN responsible, DROP COLUMN township")
-    op.execute("ALTER TABLE ratings DROP COLUMN responsible, DROP COLUMN township")
-    op.execute("ALTER TABLE matters DROP COLUMN counted_for, DROP COLUMN township")

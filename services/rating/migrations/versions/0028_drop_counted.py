@@ -8,7 +8,3 @@ down_revision = "0027"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE ratings DROP COLUMN IF EXISTS counted")
-
-
-def downgrade() -> None:
-    """Release 0.7 does not need it."""

@@ -24,7 +24,3 @@ def upgrade() -> None:
         );
         CREATE TABLE converted_tables (name text PRIMARY KEY, filenode bigint NOT NULL, rewritten_at timestamptz)
     """)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE finished_releases, first_release, encryption_keys, converted_tables")

@@ -1,7 +1,6 @@
 """Give each column with free text an encrypted twin, and index the rows that are still plain."""
 
 from alembic import op
-from sqlalchemy import text
 
 from chassis.tables import build_index
 
@@ -32,14 +31,3 @@ def upgrade() -> None:
             build_index(op, f"{table}_plain", f"{table} ({key}) WHERE {is_plain}")
         # the planner's samples would outlive the row
         op.execute("ALTER TABLE waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0")
-
-
-def downgrade() -> None:
-    for table, _, columns in TABLES:
-        op.execute(f"DROP INDEX {table}_plain")
-        for column in columns:
-            if op.get_bind().scalar(text(f"SELECT count(encrypted_{column}) FROM {table}")):  # noqa: S608
-                raise RuntimeError(f"{table} has encrypted texts, which a downgrade would lose")
-            op.execute(f"ALTER TABLE {table} DROP COLUMN encrypted_{column}")
-    op.execute("ALTER TABLE messages ALTER COLUMN request SET NOT NULL")
-    op.execute("ALTER TABLE said_groups ALTER COLUMN sentences SET NOT NULL")

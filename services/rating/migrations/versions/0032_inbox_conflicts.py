@@ -10,7 +10,3 @@ down_revision = "0031"
 
 def upgrade() -> None:
     create_inbox_conflicts(op)
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE inbox_conflicts")

@@ -8,7 +8,3 @@ down_revision = "0032"
 
 def upgrade() -> None:
     op.execute("ALTER TABLE messages ADD COLUMN is_objection boolean NOT NULL DEFAULT false")
-
-
-def downgrade() -> None:
-    op.execute("ALTER TABLE messages DROP COLUMN is_objection")

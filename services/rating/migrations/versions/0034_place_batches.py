@@ -30,10 +30,3 @@ def upgrade() -> None:
         )
         """
     )
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE place_batches")
-    op.execute("DROP INDEX anonymous_ratings_of_place")
-    op.execute("ALTER TABLE anonymous_ratings DROP COLUMN is_for_batch")
-    op.execute("ALTER TABLE places DROP COLUMN place_kind, DROP COLUMN is_published")

@@ -11,10 +11,3 @@ down_revision = "0035"
 def upgrade() -> None:
     op.execute(CREATE_CONVERSIONS)
     op.execute("DROP TABLE finished_releases")
-
-
-def downgrade() -> None:
-    op.execute("DROP TABLE conversions")
-    op.execute(
-        "CREATE TABLE finished_releases (version text PRIMARY KEY, finished_at timestamptz NOT NULL DEFAULT now())"
-    )

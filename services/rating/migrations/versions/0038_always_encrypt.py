@@ -15,13 +15,3 @@ def upgrade() -> None:
         ALTER TABLE converted_tables DROP filenode
     """)
     request_conversions(op, "move-ratings-to-own-key", "encrypt-ratings")
-
-
-def downgrade() -> None:
-    op.execute("""
-        CREATE TABLE first_release (version text PRIMARY KEY);
-        ALTER TABLE encryption_keys
-            ADD is_verified_for_texts boolean NOT NULL DEFAULT false,
-            ADD encrypts_texts boolean NOT NULL DEFAULT false;
-        ALTER TABLE converted_tables ADD filenode bigint NOT NULL DEFAULT 0
-    """)

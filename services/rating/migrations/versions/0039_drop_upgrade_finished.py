@@ -8,7 +8,3 @@ down_revision = "0038"
 
 def upgrade() -> None:
     op.execute("DELETE FROM schedule WHERE name = 'upgrade-finished'")
-
-
-def downgrade() -> None:
-    """The schema is unchanged."""

@@ -2,15 +2,9 @@
 
 from alembic import op
 
-from chassis.tables import create_event_types
-
 revision = "0040"
 down_revision = "0039"
 
 
 def upgrade() -> None:
     op.execute("DROP TABLE event_types")
-
-
-def downgrade() -> None:
-    create_event_types(op)
