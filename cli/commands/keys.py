@@ -292,7 +292,7 @@ def _keys_of_cases() -> dict[KeyKind, tuple[str, str | None]]:
         click.echo("the data of cases is left out: ONEHALL_CASES_DATABASE_URL is not set")
         return {}
     if missing := [key_name(name) for name, keys in known.items() if keys is None]:
-        raise click.ClickException(f"nothing was changed: {' and '.join(missing)} is missing")
+        raise click.ClickException(f"nothing was changed: set {', '.join(missing)}")
     usable: dict[KeyKind, tuple[str, str | None]] = {name: keys for name, keys in known.items() if keys}
     for name, keys in usable.items():
         try:

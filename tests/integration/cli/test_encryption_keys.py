@@ -288,7 +288,7 @@ def test_a_reseal_retires_the_key_of_files_only_if_it_has_converted_all(city, tm
     files = [city.add_file(OLD), city.add_file(OLD), city.add_file()]
     for wrong in (tmp_path, tmp_path / "not-mounted"):
         assert city.key("reseal", FILES_URL=wrong.as_uri(), **ROTATING)[0] == 2
-    assert "ONEHALL_FILES_KEY is missing" in city.key("reseal", FILES_KEY="")[1]
+    assert "set ONEHALL_FILES_KEY" in city.key("reseal", FILES_KEY="")[1]
     assert "needs the key" in city.key("reseal", FILES_KEY=NEW)[1]
     (damaged,) = (city.files / files[0]).iterdir()
     intact = damaged.read_bytes()

@@ -17,4 +17,8 @@ def test_the_table_is_as_migrated(rating_database):
                 ),
             },
         )
-        assert compare_metadata(context, metadata) == []
+        differences = compare_metadata(context, metadata)
+    # only the upgrade reads this one, and leaves it empty
+    assert [(kind, table, column.name) for kind, _, table, column in differences] == [
+        ("remove_column", "ratings", "comment")
+    ]

@@ -273,7 +273,7 @@ def test_no_key_has_a_name_that_the_command_line_takes_for_an_option(driver, mon
 def test_reencryption_refuses_to_skip_cases_when_a_key_is_missing(run):
     code, out, err = run("reseal", CASES_DATABASE_URL="postgresql://cases@127.0.0.1/cases", CASES_KEY=COOKIE_KEY)
     assert (code, out) == (2, "")
-    assert "ONEHALL_WEBHOOK_KEY is missing" in err
+    assert "set ONEHALL_WEBHOOK_KEY, ONEHALL_FILES_KEY, ONEHALL_RATING_KEY" in err
 
 
 def test_reencryption_fails_on_what_it_cannot_decrypt(driver, run):
