@@ -68,13 +68,14 @@ def test_an_unreachable_broker_is_a_one_line_error(servers, command):
 
 def test_an_unmigrated_database_is_a_one_line_error(run, seeded, identity_database):
     with identity_database.transaction() as session:
-        session.execute(text("ALTER TABLE changes RENAME TO changes_of_later"))
+        revision = session.execute(text("SELECT version_num FROM alembic_version")).scalar_one()
+        session.execute(text("UPDATE alembic_version SET version_num = '0001'"))
     try:
         code, _, err = run("client", "disable", "web")
     finally:
         with identity_database.transaction() as session:
-            session.execute(text("ALTER TABLE changes_of_later RENAME TO changes"))
-    assert (code, "another release" in err, len(err.splitlines())) == (2, True, 1)
+            session.execute(text("UPDATE alembic_version SET version_num = :revision"), {"revision": revision})
+    assert (code, "`onehall upgrade`" in err, len(err.splitlines())) == (2, True, 1)
 
 
 def test_a_read_only_database_is_not_reported_as_a_stopped_platform(run, seeded, identity_database_url):

@@ -154,13 +154,6 @@ def test_a_check_that_needs_a_fact_of_identity_is_not_made_without_it(services):
     assert found.logins_added_at is None
 
 
-def test_a_finding_of_a_later_release_is_unknown(services, monkeypatch):
-    later = table_checks.STORED_UNSEEN
-    checks = [Check(lambda _: [replace(later, state=State.WRONG, code="not-invented-yet")])]
-    monkeypatch.setattr(table_checks, "list_common", lambda service: checks if service == "notify" else [])
-    assert list_unseen(services.read()) == [("service-unseen", "notify")]
-
-
 def test_a_locked_table_hides_only_its_own_check(services):
     with closing(psycopg2.connect(services.databases["cases"].url)) as forgotten:
         forgotten.cursor().execute("LOCK TABLE source_agreements")

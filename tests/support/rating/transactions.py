@@ -21,6 +21,7 @@ _REQUIRED = {
     "base_url": "https://hall.example",
     "amqp_uri": SecretStr("amqp://broker.invalid/"),
     "rpc_secret": SecretStr("secret-of-tests"),
+    "rating_key": SecretStr(KEY),
 }
 
 
