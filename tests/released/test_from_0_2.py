@@ -11,7 +11,12 @@ from contextlib import closing
 
 import psycopg2
 import pytest
+from psycopg2.extras import NamedTupleCursor
 
+from chassis.crypto.encryption import DataCipher
+from services.rating.encryption import TEXTS
+from services.rating.texts.codec import TextCodec
+from services.rating.texts.tables import ANONYMOUS_RATINGS
 from tests.released.converted_files import require_files_converted
 from tests.released.release_data import (
     require_case_files,
@@ -61,9 +66,10 @@ def test_anonymous_ratings_are_readable_and_unlinked_from_their_authors(people, 
     ratings = people.sign_in("officer").get("/api/v1/rectifications").raise_for_status().json()["items"]
     assert [rating["status"] for rating in ratings if rating["is_anonymous"]] == ["answered"]
     url = platform.environment["ONEHALL_RATING_DATABASE_URL"]
-    with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
-        cursor.execute("SELECT comment FROM anonymous_ratings")
-        assert {comment for (comment,) in cursor} == set(RATED.values())
+    codec = TextCodec(DataCipher(platform.environment["ONEHALL_RATING_KEY"], TEXTS))
+    with closing(psycopg2.connect(url, cursor_factory=NamedTupleCursor)) as connection, connection.cursor() as cursor:
+        cursor.execute("SELECT id, encrypted_comment FROM anonymous_ratings")
+        assert {codec.read(ANONYMOUS_RATINGS, row, "comment") for row in cursor} == set(RATED.values())
         cursor.execute("SELECT count(*) FROM encounters WHERE number = ANY (%s) AND is_rated", [list(RATED)])
         assert cursor.fetchone() == (0,)
     # one of these people was notified of an answer
