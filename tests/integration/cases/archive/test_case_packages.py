@@ -5,7 +5,6 @@ import csv
 import hashlib
 import io
 import json
-import os
 import re
 from dataclasses import replace
 from datetime import timedelta
@@ -298,15 +297,21 @@ def test_others_print_while_a_case_file_is_rendered(office, scan, monkeypatch):
 @pytest.mark.long
 def test_500_mb_are_streamed(office, scan):
     size = 500_000_000
-    os.truncate(scan, size)
-    with scan.open("rb") as file:
-        digest = hashlib.file_digest(file, "sha256").digest()
+    part = scan.name.partition(".")[0]
+    scan.unlink()
+    megabyte = bytes(1_000_000)
+    checksum = hashlib.sha256()
+    stored = office.files.store.create(scan.parent.name, part)
+    for _ in range(size // len(megabyte)):
+        stored.write(megabyte)
+        checksum.update(megabyte)
+    stored.close()
     office.sql(
         "UPDATE attachments SET length = :size, received = :size, parts = :parts, sha256 = :digest"
         " WHERE number = :number",
         size=size,
-        parts=json.dumps([[scan.name, size]]),
-        digest=digest,
+        parts=json.dumps([[part, size]]),
+        digest=checksum.digest(),
     )
     process = psutil.Process()
     samples = []
