@@ -85,14 +85,14 @@ def require_usable() -> None:
         )
     for kind in KINDS:
         try:
-            _cipher_of(kind, "check")
+            _make_cipher(kind, "check")
         except InvalidEncryptionKey as error:
             raise click.ClickException(
                 f"nothing changed: {variable_of(kind)} or {variable_of(kind, is_other=True)} cannot be used: {error}"
             ) from None
 
 
-def _cipher_of(kind: KeyKind, purpose: str) -> DataCipher:
+def _make_cipher(kind: KeyKind, purpose: str) -> DataCipher:
     key, other_key = key_ids.require_keys(os.environ, kind)
     if kind == "cookie":
         return IdentityCipher(key, purpose, other_key)
@@ -144,7 +144,7 @@ def _try_samples(session: Session, kind: KeyKind, columns: Sequence[EncryptedCol
         selected = [*encrypted.key_columns, encrypted.table.c[encrypted.column]]
         if not {column.name for column in selected} <= _list_columns(session, encrypted.table.name):
             continue
-        cipher = _cipher_of(kind, encrypted.purpose)
+        cipher = _make_cipher(kind, encrypted.purpose)
         # a limited number of rows, because a search for the few that have a value could scan a large table
         for *key, value in session.execute(select(*selected).limit(_SAMPLE_SIZE)):
             if value is not None:
