@@ -4,14 +4,16 @@ said.
 A count below the smallest one that is shown is hidden, and every other count is rounded to a multiple of it. Hiding
 alone is not enough, because people could subtract all other departments, months or regions from their total. With
 rounded counts, such a difference shows at most that a hidden count is 0 or as large as hidden counts can be, but never
-that it is one person. For the same reason shares are computed from the rounded counts. This module uses no database.
+that it is one person. For the same reason a share follows from the rounded counts alone. It is the range that they
+allow, because a single number from them could be many points off. This module uses no database.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from math import sqrt
+from fractions import Fraction
+from math import ceil, floor, sqrt
 from typing import Final, NamedTuple
 
 AT_LEAST: Final = "at_least"
@@ -26,10 +28,16 @@ _CONFIDENCE: Final = 1.96
 
 
 class Share(NamedTuple):
-    """A share from 0 to 1. If `bound` is `AT_LEAST` or `AT_MOST`, `value` is only a limit for the real share."""
+    """A share from 0 to 1. If `bound` is `AT_LEAST` or `AT_MOST`, `value` is only a limit for the real share. A range
+    is `AT_LEAST` its `value`, and at most `upper`."""
 
     value: float
     bound: str | None = None
+    upper: float | None = None
+
+    @property
+    def middle(self) -> float:
+        return self.value if self.upper is None else (self.value + self.upper) / 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,25 +58,31 @@ class Suppression:
 
     def share(self, part: int, rest: int) -> Share | None:
         """Return which share `part` has in the sum of `part` and `rest`. Return None if the counts are too small to
-        show it.
-
-        It is computed from the two rounded counts. The larger one is never rounded below the smaller one, so the share
-        never gives the majority to the wrong side.
-        """
+        show it."""
         whole = self.shown(part + rest)
         if not whole:
             return None
-        few, many = self.shown(min(part, rest)), self.shown(max(part, rest))
-        digits, is_majority = (3 if whole >= _EXTRA_DIGIT_FROM else 2), part >= rest
-        if few is not None and many:
-            share = round(few / (few + many), digits)
-            return Share(round(1 - share, digits) if is_majority else share)
+        digits = 3 if whole >= _EXTRA_DIGIT_FROM else 2
+        if self.smallest == 1:
+            return Share(round(part / whole, digits))
+        shown_part, shown_rest = self.shown(part) or 0, self.shown(rest) or 0
+        is_majority = shown_part >= shown_rest
+        if few := min(shown_part, shown_rest):
+            low, high = self._find_limits(few, whole)
+            return _round_range(1 - high, 1 - low, digits) if is_majority else _round_range(low, high, digits)
         hidden, lowest, scale = self.smallest - 1, self._lowest(whole), 10**digits
         if 2 * hidden >= lowest:
             return None
         if is_majority:
             return Share((lowest - hidden) * scale // lowest / scale, AT_LEAST)
         return Share(-(-hidden * scale // lowest) / scale, AT_MOST)
+
+    def _find_limits(self, part: int, whole: int) -> tuple[Fraction, Fraction]:
+        """Return the lowest and the highest share that two rounded counts allow, at least `smallest` ratings apart."""
+        fewest = self._lowest(part)
+        largest_whole = whole + (self.smallest - 1) // 2
+        highest = Fraction(fewest + self.smallest, self._lowest(whole))
+        return Fraction(fewest, largest_whole), min(highest, Fraction(1))
 
     def average(self, counts: Mapping[int, int]) -> float | None:
         """Return the average of scores. `counts` says how often each score was given. Return None if it depends too
@@ -93,12 +107,19 @@ class Suppression:
             return None
         shown_good, shown_bad = self.shown(good), self.shown(bad)
         if shown_good is not None and shown_bad is not None:
-            share = shown_good / (shown_good + shown_bad)
+            share = self._find_lowest_share(shown_good, shown_bad, rated)
         else:
             lowest = self._lowest(rated)
             share = max(0.0, 1 - (self.smallest - 1 if shown_bad is None else shown_bad) / lowest)
         spread = _CONFIDENCE * sqrt(share * (1 - share) / rated + (_CONFIDENCE / (2 * rated)) ** 2)
         return (share + _CONFIDENCE**2 / (2 * rated) - spread) / (1 + _CONFIDENCE**2 / rated)
+
+    def _find_lowest_share(self, good: int, bad: int, rated: int) -> float:
+        """Return the lower end of the published range, so that the order agrees with it. The counts are rounded."""
+        if self.smallest == 1:
+            return good / rated
+        low, high = self._find_limits(min(good, bad), rated)
+        return float(1 - high if good >= bad else low)
 
     def _lowest(self, shown: int) -> int:
         """Return the smallest count that is shown as this one."""
@@ -108,6 +129,16 @@ class Suppression:
         """Return the count that is shown. For a hidden count, return the largest value that it can have if `is_large`,
         and otherwise 0."""
         return shown if shown is not None else (self.smallest - 1) * is_large
+
+
+def _round_range(low: Fraction, high: Fraction, digits: int) -> Share:
+    """Return one number if every share in the range is rounded to it. But some ratings must not read as none."""
+    for places in range(digits, 1, -1):
+        number = round(low, places)
+        if number == round(high, places) and 0 < number < 1:
+            return Share(float(number))
+    scale = 10**digits
+    return Share(floor(low * scale) / scale, AT_LEAST, ceil(high * scale) / scale)
 
 
 def _mean(counts: Mapping[int, int]) -> float:

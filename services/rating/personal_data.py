@@ -39,6 +39,7 @@ TABLES: Final[Tables] = {
     ),
     "encounters": _record("applicant", _DERIVED),
     "encounter_ratings": PartOf("number", "encounters.number", export="cases.items.rating.encounters"),
+    "answer_codes": PartOf("number", "encounters.number", export=Withheld("hashes of secret codes")),
     "rated_parts": PartOf("number", "encounters.number", export=_DERIVED),
     "rating_marks": PartOf("number", "encounters.number", export=Withheld("auditors' signs of pressure by staff")),
     "waiting_ratings": Personal(

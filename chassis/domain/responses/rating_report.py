@@ -23,6 +23,8 @@ class RatingFigures(TypedDict):
     for whoever has to answer them, so the share of a recent month still rises."""
     bounds: dict[str, str]
     """The shares whose value is only a limit, each with `at_least` or `at_most`."""
+    upper_bounds: dict[str, float]
+    """The shares that are a range, each with its end. Their value is its beginning."""
 
 
 class MonthRatings(TypedDict):

@@ -23,7 +23,7 @@ from onehall.contracts.events import (
 )
 from services.rating import default_ratings, rated_parts
 from services.rating.domain import RatedCase
-from services.rating.encounters import domain, pending_anonymous_ratings, store
+from services.rating.encounters import answer_codes, domain, pending_anonymous_ratings, store
 from services.rating.encounters.anonymous_commands import change_anonymous, rate_anonymously
 from services.rating.encounters.case_rating_commands import named_opinion, save_closing
 from services.rating.encounters.coercion_flags import Origin, find_pressure, find_raised, mark
@@ -71,7 +71,7 @@ def rate_encounter(
     tx: Transaction, shown: Mapping[str, Any], sequence: int | None, given: Mapping[str, Any], origin: Origin
 ) -> dict[str, Any]:
     """Save the rating of an encounter, one of the times when the applicant of a case was served. There can be only one.
-    Without a `sequence`, the closed case as a whole is rated."""
+    Without a `sequence`, the closed case as a whole is rated. Whoever is not signed in gets a `code` for the answer."""
     rater = domain.require_rater(shown, tx.actor)
     encounter = domain.require_encounter(shown, sequence)
     is_anonymous = given.get("is_anonymous", False)
@@ -89,6 +89,8 @@ def rate_encounter(
     if encounter.is_closing:
         default_ratings.take_back(tx, encounter.case.number)
     given_now = named_view(encounter.case.number, encounter.sequence, content, tx.now)
+    if rater is None:
+        given_now["code"] = answer_codes.issue(tx, encounter)
     day = answer_day(tx, followed) if followed else None
     return given_now | pictures_view(encounter.rating, pictures) | {"answer_by": day.isoformat() if day else None}
 

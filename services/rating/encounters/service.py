@@ -14,7 +14,7 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import AccountErased, ApplicantJoined
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.encounters import (
-    anonymous_author_access,
+    author_access,
     burst_detection,
     commands,
     queries,
@@ -37,13 +37,13 @@ class EncounterEntrypoints(RatingBase):
             return commands.rate_encounter(tx, shown, sequence, given, Origin(**origin or {}))
 
     change_rating = rpc_in_transaction(commands.change_rating)
-    get_anonymous_rating = rpc_in_transaction(anonymous_author_access.get_anonymous_rating)
+    get_rating_by_code = rpc_in_transaction(author_access.get_rating_by_code)
 
     @rpc
     def reply_to_answer(self, code: str, action: str) -> dict[str, Any]:
         # new ids for the events, because the ids of the request could connect the rating to its author
         with with_new_request_ids(), self.transaction() as tx:
-            return anonymous_author_access.reply(tx, code, action)
+            return author_access.reply(tx, code, action)
 
     list_anonymous_ratings = rpc_in_transaction(queries.list_anonymous_ratings)
     list_rating_marks = rpc_in_transaction(queries.list_rating_marks)

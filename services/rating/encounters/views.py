@@ -6,6 +6,7 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
+from chassis.domain.working_days import day_of
 from chassis.util.timestamps import time_view
 from services.rating.domain import SCORES
 from services.rating.encounters.anonymous_store import AnonymousRating
@@ -13,12 +14,19 @@ from services.rating.encounters.coercion_flags import Mark
 from services.rating.encounters.domain import Encounter
 from services.rating.encounters.rating_content import RatingContent
 from services.rating.encounters.score_reasons import reasons_for
+from services.rating.encounters.store import Rating
 
 
 def named_view(number: str, encounter: int, content: RatingContent, at: datetime) -> dict[str, Any]:
     return {"number": number, "encounter": encounter, "is_anonymous": False, "at": time_view(at)} | _content_view(
         content
     )
+
+
+def named_view_by_code(rating: Rating, department: str) -> dict[str, Any]:
+    """Return a rating for whoever has its code. That opens nothing of the case, so the number is left out."""
+    month = day_of(rating.rated_at).strftime("%Y-%m")
+    return {"is_anonymous": False, "department": department, "month": month} | _content_view(rating.said)
 
 
 def anonymous_view(rating: AnonymousRating) -> dict[str, Any]:

@@ -65,6 +65,7 @@ class Ticket:
     - `channel` and `window`: where the rating was given, if the ticket follows one.
     - `township`: see `services.rating.townships`.
     - `counted_for`: the department in whose figures a rectification is, if that is not `department`.
+    - `counted_fix`: whether its fix is counted as `in-time` or `late`. It is None while none is counted.
     """
 
     id: str
@@ -91,6 +92,7 @@ class Ticket:
     window: str | None = None
     township: str | None = None
     counted_for: str | None = None
+    counted_fix: str | None = None
 
     def find_responsible(self, successors: Successors) -> str | None:
         """Return the department that has the ticket today."""

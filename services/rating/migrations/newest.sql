@@ -205,6 +205,12 @@ CREATE TABLE anonymous_ratings (
     CONSTRAINT anonymous_ratings_score_check CHECK (((score >= 1) AND (score <= 5)))
 );
 
+CREATE TABLE answer_codes (
+    code_hash text NOT NULL,
+    number text NOT NULL,
+    encounter integer
+);
+
 CREATE TABLE burst_checks (
     id bigint NOT NULL,
     checked_at timestamp with time zone NOT NULL,
@@ -427,6 +433,7 @@ CREATE TABLE matters (
     "window" text,
     counted_for text,
     township text,
+    counted_fix text,
     CONSTRAINT matters_check CHECK ((reviewer <> department)),
     CONSTRAINT matters_check1 CHECK (((closed_at IS NULL) = (outcome IS NULL))),
     CONSTRAINT matters_check2 CHECK (((NOT is_anonymous) OR (number IS NULL))),
@@ -782,7 +789,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0040');
+INSERT INTO alembic_version VALUES ('0042');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -806,6 +813,9 @@ ALTER TABLE ONLY anonymous_ratings
 
 ALTER TABLE ONLY anonymous_ratings
     ADD CONSTRAINT anonymous_ratings_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY answer_codes
+    ADD CONSTRAINT answer_codes_pkey PRIMARY KEY (code_hash);
 
 ALTER TABLE ONLY burst_checks
     ADD CONSTRAINT burst_checks_pkey PRIMARY KEY (id);

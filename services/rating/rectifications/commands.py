@@ -99,6 +99,7 @@ def take(tx: Transaction, ticket: Ticket, name: str, step: Step, text: str | Non
     """Save a step of a rectification after a bad rating, add the event about it, and count it for the public
     statistics."""
     ticket = counters.follow_handover(tx, ticket)
+    changes["counted_fix"] = counters.judge_fix(tx, ticket, name, step)
     after = tickets.take(tx, ticket, name, step, role=tx.actor.role, text=text, **changes)
     events.emit(tx, after, name)
     counters.count(tx, ticket, after, name)

@@ -11,22 +11,35 @@ from dataclasses import replace
 from typing import Final
 
 from services.rating.feedback_tickets import store
-from services.rating.feedback_tickets.domain import RECTIFICATION, Ticket
-from services.rating.rectifications.domain import RAISED, SILENCE, is_begun
+from services.rating.feedback_tickets.domain import RECTIFICATION, Step, Ticket
+from services.rating.rectifications.domain import ANSWERED, RAISED, SILENCE, is_begun
 from services.rating.statistics.counters import count_step, move_step
 from services.rating.transaction import Transaction
 
+_IN_TIME: Final = "in-time"
+_FIX_FACTS: Final = {None: (), "late": ("settled",), _IN_TIME: ("settled", "in_time")}
 _FACT: Final = {
     "begin": "opened",
     "confirm": "opened",
     "lower": "opened",
     "answer": "answered",
     "uphold": "unfounded",
-    "settle": "settled",
     "satisfied": "satisfied",
     "dissatisfied": "dissatisfied",
     SILENCE: "silent",
 }
+
+
+def judge_fix(tx: Transaction, ticket: Ticket, name: str, step: Step) -> str | None:
+    """Return how the fix counts after this step. One that goes back to the department has put nothing right, and the
+    next one has missed the first time limit."""
+    if step.to == ANSWERED:
+        return None
+    if name != "settle" or ticket.counted_fix:
+        return ticket.counted_fix
+    is_first = all(entry.action != "settle" for entry in store.list_entries(tx, ticket.id))
+    is_in_time = is_first and ticket.due_on is not None and tx.today <= ticket.due_on
+    return _IN_TIME if is_in_time else "late"
 
 
 def count(tx: Transaction, before: Ticket, after: Ticket, step: str) -> None:
@@ -35,6 +48,11 @@ def count(tx: Transaction, before: Ticket, after: Ticket, step: str) -> None:
     if after.outcome == RAISED:
         # the author has raised the rating before the department verified it, so there was no work
         count_step(tx, after, "opened", -1)
+    if before.counted_fix != after.counted_fix:
+        for fact in _FIX_FACTS[before.counted_fix]:
+            count_step(tx, after, fact, -1)
+        for fact in _FIX_FACTS[after.counted_fix]:
+            count_step(tx, after, fact)
     if step not in _FACT:
         return
     taken = [entry.action for entry in store.list_entries(tx, after.id)]
@@ -42,8 +60,6 @@ def count(tx: Transaction, before: Ticket, after: Ticket, step: str) -> None:
     if taken.count(step) > 1 or (step == SILENCE and was_dissatisfied):
         return
     count_step(tx, after, _FACT[step])
-    if step == "settle" and before.due_on is not None and tx.today <= before.due_on:
-        count_step(tx, after, "in_time")
     if step == "satisfied" and was_dissatisfied:
         count_step(tx, after, "dissatisfied", -1)
 

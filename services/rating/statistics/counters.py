@@ -47,7 +47,7 @@ STEPS: Final = {
     "opened": "a bad rating has become the department's work",
     "answered": "the department has answered",
     "unfounded": "the department has found no reason for the rating, and no appeal has shown one",
-    "settled": "the matter is put right",
+    "settled": "the matter is put right, and the fix has not gone back to the department",
     "in_time": "it was put right by the last day of the limit. Counted beside `settled`",
     "satisfied": "asked again afterwards, the person is satisfied",
     "dissatisfied": "asked again afterwards, the person is not satisfied",

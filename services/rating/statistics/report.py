@@ -73,4 +73,5 @@ def _figures(counts: store.Counts, hiding: Suppression) -> RatingFigures:
         "answered_rate": public["answered_rate"],
         "settled_rate": public["settled_rate"],
         "bounds": public["bounds"],
+        "upper_bounds": public["upper_bounds"],
     }

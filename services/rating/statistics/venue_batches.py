@@ -148,4 +148,5 @@ def _batch_view(row: Row[Any], hiding: Suppression) -> PublishedBatch | None:
         rated=rated,
         good_rate=share.value,
         bounds={"good_rate": share.bound} if share.bound else {},
+        upper_bounds={} if share.upper is None else {"good_rate": share.upper},
     )

@@ -19,7 +19,7 @@ def row_view(row: Counts, columns: Sequence[str], hiding: Suppression) -> dict[s
     """Return the statistics of one row as plain JSON, with small counts hidden.
 
     A count is None if it is hidden. A share is None if its counts are too small. `bounds` names the shares whose real
-    value is only at least or at most the given one.
+    value is only at least or at most the given one. Those that are a range have its end in `upper_bounds`.
     """
     # if there are no statistics at all, the sums of the total are null
     counts = {fact: row[fact] or 0 for fact in SUMS}
@@ -42,12 +42,14 @@ def row_view(row: Counts, columns: Sequence[str], hiding: Suppression) -> dict[s
         "by_default": hiding.shown(counts[BY_DEFAULT]),
         **{name: share.value if share else None for name, share in shares.items()},
         "bounds": {name: share.bound for name, share in shares.items() if share and share.bound},
+        "upper_bounds": {name: share.upper for name, share in shares.items() if share and share.upper is not None},
     }
 
 
 def item_statistics_view(statistics: ItemStatistics, hiding: Suppression) -> dict[str, Any]:
     """Return the statistics of one service item. They hide what the other statistics in the same response hide: such a
     number is None."""
+    good_range = None
     if hiding.smallest == 1:
         average: float | None = statistics.average
         good_rate: float | None = statistics.good_rate
@@ -55,12 +57,15 @@ def item_statistics_view(statistics: ItemStatistics, hiding: Suppression) -> dic
         share = hiding.share(statistics.good, statistics.count - statistics.good)
         average = hiding.average(statistics.scores)
         good_rate = share.value if share and not share.bound else None
+        if share and share.upper is not None:
+            good_range = [share.value, share.upper]
     return {
         "item": statistics.item,
         "department": statistics.department,
         "count": hiding.shown(statistics.count),
         "average": average,
         "good_rate": good_rate,
+        "good_rate_range": good_range,
         "scores": {str(score): hiding.shown(count) for score, count in statistics.scores.items()},
     }
 

@@ -20,7 +20,7 @@ from chassis.util import request_context
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import CaseAlreadyRated, NotFound, RatingStands
 from services.rating import queries
-from services.rating.encounters import anonymous_author_access, invitations
+from services.rating.encounters import author_access, invitations
 from services.rating.rectifications import anonymous_follow_up
 from services.rating.rectifications import commands as rectifications
 from services.rating.texts.tables import ANONYMOUS_RATINGS
@@ -237,15 +237,11 @@ def test_what_is_held_back_names_nobody_and_no_department(rating_database):
     city.sleep(rpc_secret=SecretStr("another secret"))
     assert city.ratings() == []
     with city.database.transaction() as session:
-        assert (
-            anonymous_author_access.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
-        )
+        assert author_access.get_rating_by_code(rating_transaction(session), given["code"])["comment"] == words
     city.sleep()
     assert [rating.comment for rating in city.ratings()] == [words]
     with city.database.transaction() as session:
-        assert (
-            anonymous_author_access.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
-        )
+        assert author_access.get_rating_by_code(rating_transaction(session), given["code"])["comment"] == words
 
 
 def test_anonymity_set_is_per_department(rating_database):
@@ -351,7 +347,7 @@ def test_anonymous_rating_and_its_answer_publish_no_event(city):
     city.settle()
     assert events() == before
     with city.database.transaction() as session:
-        response = anonymous_author_access.get_anonymous_rating(rating_transaction(session, ANONYMOUS), given["code"])
+        response = author_access.get_rating_by_code(rating_transaction(session, ANONYMOUS), given["code"])
     assert response["answers"] == ["We are sorry.", "There is a second window now."]
     assert response["actions"] == ["satisfied", "dissatisfied"]
 
@@ -454,10 +450,7 @@ def test_author_can_change_the_rating_for_a_day(city):
     with pytest.raises(RatingStands):
         case.change(SUBMITTED, 5)
     with city.database.transaction() as session:
-        assert (
-            anonymous_author_access.get_anonymous_rating(rating_transaction(session), given["code"])["comment"]
-            == "better"
-        )
+        assert author_access.get_rating_by_code(rating_transaction(session), given["code"])["comment"] == "better"
 
 
 def test_whoever_has_the_code_of_the_case_leaves_no_account(city):

@@ -17,7 +17,7 @@ from bench.support.seed_cases import convert_all
 from chassis.migrate import migrate
 from cli.upgrade.encrypt_ratings import EncryptRatings
 from services.rating.domain import RatedCase
-from services.rating.encounters import anonymous_author_access
+from services.rating.encounters import author_access
 from services.rating.encounters.anonymous_store import hash_of
 from services.rating.store import insert_invitation
 from tests.support.factories.encryption_keys import KEY
@@ -248,8 +248,7 @@ def test_migrated_ratings_keep_only_common_attributes(old_database, people):
     for each in people:
         with old_database.transaction() as session:
             assert (
-                anonymous_author_access.get_anonymous_rating(rating_transaction(session), each["code"])["comment"]
-                == each["words"]
+                author_access.get_rating_by_code(rating_transaction(session), each["code"])["comment"] == each["words"]
             )
 
 

@@ -13,6 +13,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import NotFound
 from onehall.contracts.events import ApplicantJoined
+from services.rating.encounters import author_access
 from services.rating.encounters import commands as encounters
 from services.rating.rectifications import commands, queries
 from tests.support.rating.encounters import Case
@@ -62,6 +63,19 @@ def test_the_answer_reaches_the_applicant(case, encounter):
         (f"rectification.{step}", citizen.subject) for step in ("opened", "verified", "answered", "settled")
     ]
     assert call(case, citizen, commands.act, work, "satisfied", None, None).outcome == "satisfied"
+
+
+@pytest.mark.parametrize("encounter", [SUBMITTED, CLOSED])
+def test_the_ratings_own_code_opens_the_answer_and_the_receipts_code_does_not(case, encounter):
+    code = case.rate(encounter, 1, ANONYMOUS, is_by_code=True, comment="Three trips.")["code"]
+    waiting = call(case, ANONYMOUS, author_access.get_rating_by_code, code)
+    assert (waiting["comment"], waiting["answers"]) == ("Three trips.", [])
+    assert waiting["answer_by"]
+    answer(case)
+    assert "We have hired somebody." in call(case, ANONYMOUS, author_access.get_rating_by_code, code)["answers"]
+    assert {each["rating"] for each in case.listed(ANONYMOUS, is_by_code=True)} == {None}
+    assert call(case, ANONYMOUS, author_access.reply, code, "satisfied")["actions"] == []
+    assert read(case, case.citizen)["outcome"] == "satisfied"
 
 
 def test_whoever_is_signed_in_as_somebody_else_rates_for_the_applicant(case):

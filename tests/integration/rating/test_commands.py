@@ -283,6 +283,7 @@ def test_statistics(rating_database, citizen, close, rate, statistics):
         "count": 3,
         "average": 3.67,
         "good_rate": 0.6667,
+        "good_rate_range": None,
         "scores": {"1": 1, "2": 0, "3": 0, "4": 0, "5": 2},
     }
     permit = {
@@ -291,6 +292,7 @@ def test_statistics(rating_database, citizen, close, rate, statistics):
         "count": 1,
         "average": 3.0,
         "good_rate": 1.0,
+        "good_rate_range": None,
         "scores": {"1": 0, "2": 0, "3": 1, "4": 0, "5": 0},
     }
     assert statistics(department=department) == [card, permit]

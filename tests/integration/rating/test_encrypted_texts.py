@@ -20,7 +20,7 @@ from cli.upgrade.encrypt_ratings import EncryptRatings, MoveRatingsToOwnKey
 from cli.upgrade.encrypting_conversion import ReadBackFailed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, IdempotencyKeyReused
-from services.rating.encounters.anonymous_author_access import get_anonymous_rating
+from services.rating.encounters.author_access import get_rating_by_code
 from services.rating.encrypted_columns import OF_RATING_KEY
 from services.rating.encryption import ciphers_of
 from services.rating.messages import queries as messages
@@ -80,7 +80,7 @@ class City(Hall):
             self.call(self.writer, messages.list_answers, [self.question["id"]]),
             self.call(self.named.citizen, get_rating, self.named.number),
             self.call(self.named.citizen, list_own_ratings, [self.named.number]),
-            [self.call(self.writer, get_anonymous_rating, code) for code in self.codes],
+            [self.call(self.writer, get_rating_by_code, code) for code in self.codes],
             groups,
             [self.call(self.officer, topics.list_said, each["group"], "2026-03") for each in groups],
         ]
@@ -204,11 +204,11 @@ def test_work_goes_on_with_unreadable_texts_and_does_not_overwrite_them(database
     assert {each.text for each in city.call(city.officer, topic_store.list_feedback, MARCH)} == {None}
     assert city.act(city.writer, city.question, "close", solved=True, score=5)["outcome"] == "solved"
     pass_night(database, MORNING + NIGHT)
-    assert city.call(city.writer, get_anonymous_rating, city.codes[1])["comment"] == UNREADABLE
+    assert city.call(city.writer, get_rating_by_code, city.codes[1])["comment"] == UNREADABLE
 
     configure(ciphers=CIPHERS)
     assert city.see(city.officer, city.question)["place"] == PLACE
-    assert city.call(city.writer, get_anonymous_rating, city.codes[1])["comment"] == "secret-pending"
+    assert city.call(city.writer, get_rating_by_code, city.codes[1])["comment"] == "secret-pending"
 
     configure(ciphers=ciphers_of(NEW_KEY))
     pass_night(database, MORNING + NIGHT + timedelta(days=7))

@@ -9,7 +9,7 @@ from sqlalchemy import text
 from chassis.runtime.service import ANONYMOUS
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
-from services.rating.encounters import anonymous_author_access
+from services.rating.encounters import author_access
 from services.rating.encounters.queries import list_anonymous_ratings
 from services.rating.messages import actions, submission
 from services.rating.pictures import commands, store
@@ -154,7 +154,7 @@ def test_nothing_joins_the_picture_of_an_anonymous_rating_to_a_person(desk, scor
     assert not {desk.citizen.subject, desk.case.number} & set(map(str, row.values()))
     pass_night(desk.database, MORNING + NIGHT, figures_smallest_count=1)
     # anybody who has the code counts as the author
-    (seen,) = desk.within(ANONYMOUS, anonymous_author_access.get_anonymous_rating, given["code"])["pictures"]
+    (seen,) = desk.within(ANONYMOUS, author_access.get_rating_by_code, given["code"])["pictures"]
     assert (seen["id"], seen["name"]) == (picture, "")
 
 

@@ -62,10 +62,16 @@ def test_legacy_format_suppresses_the_same_small_counts(give, ask, publish_snaps
     publish_snapshot()
     card = {"item": "card", "department": department}
     scores = {"1": 0, "2": 1, "3": 0, "4": 0, "5": 6}
-    exact = {"count": 7, "average": 4.57, "good_rate": 0.8571, "scores": scores}
+    exact = {"count": 7, "average": 4.57, "good_rate": 0.8571, "good_rate_range": None, "scores": scores}
     assert ask(smallest=1)["items"] == [card | exact]
     response = ask()
-    hidden = {"count": 5, "average": None, "good_rate": None, "scores": dict.fromkeys("1234") | {"5": 5}}
+    hidden = {
+        "count": 5,
+        "average": None,
+        "good_rate": None,
+        "good_rate_range": None,
+        "scores": dict.fromkeys("1234") | {"5": 5},
+    }
     assert response["items"] == [card | hidden]
     assert ask(smallest=10)["items"] == []
     total = response["figures"]["total"]
@@ -186,13 +192,11 @@ def test_response_and_rectification_rates(rating_database, department, ask, give
         counters.count(session, [(key, fact, count) for fact, count in facts.items()])
     publish_snapshot()
     total = ask()["figures"]["total"]
-    assert {name: total[f"{name}_rate"] for name in ("response", "answered", "settled", "in_time", "satisfied")} == {
-        "response": 0.2,
-        "answered": 0.92,
-        "settled": 0.75,
-        "in_time": 0.5,
-        "satisfied": 0.8,
-    }
+    shares = {"response": 0.2, "answered": 55 / 60, "settled": 0.75, "in_time": 0.5, "satisfied": 0.8}
+    exact = ask(smallest=1)["figures"]["total"]
+    for name, share in shares.items():
+        assert exact[f"{name}_rate"] == round(share, 2)
+        assert total[f"{name}_rate"] <= share <= total["upper_bounds"][f"{name}_rate"]
 
 
 @pytest.mark.bad_input(

@@ -273,8 +273,11 @@ def test_each_fact_is_counted_once_and_the_citizens_last_word_holds(office):
     office.go(opened, "verify", "answer", "settle", "dissatisfied")
     once = {"opened": 1, "answered": 1, "settled": 1, "in_time": 1}
     assert office.step_counts() == once | {"dissatisfied": 1}
-    office.go(opened, "return", "settle", "satisfied")
-    assert office.step_counts() == once | {"satisfied": 1}
+    office.go(opened, "return")
+    assert office.step_counts() == {"opened": 1, "answered": 1, "dissatisfied": 1}
+    # the time limit was that of the first attempt
+    office.go(opened, "settle", "satisfied")
+    assert office.step_counts() == {"opened": 1, "answered": 1, "settled": 1, "satisfied": 1}
 
 
 def test_an_upheld_appeal_counts_as_unfounded_and_a_raised_rating_not_at_all(office):

@@ -168,7 +168,7 @@ def test_public_sees_only_the_latest_whole_batch(department):
     assert department.published() == {"Home": None}, "February is not over"
     department.call(make_snapshot, at=datetime(2026, 3, 10, tzinfo=UTC))
     period = {"first_month": "2026-01", "last_month": "2026-02"}
-    first = {"Home": period | {"rated": 30, "good_rate": 0.85, "bounds": {"good_rate": "at_least"}}}
+    first = {"Home": period | {"rated": 30, "good_rate": 0.85, "bounds": {"good_rate": "at_least"}, "upper_bounds": {}}}
     assert department.published() == department.published(figures_smallest_count=1) == first
     department.call(close_batches, APRIL)
     assert department.published() == first, "29 further ratings change nothing"
@@ -293,7 +293,8 @@ def test_visitors_ratings_become_a_batch_when_their_month_is_complete(rating_dat
         pass_night(rating_database, night)
         assert department.published() == {"Home": None}
     pass_night(rating_database, datetime(2026, 4, 3, 19, tzinfo=UTC))
-    batch = {"first_month": "2026-03", "last_month": "2026-03", "rated": 30, "good_rate": 0.83, "bounds": {}}
+    batch = {"first_month": "2026-03", "last_month": "2026-03", "rated": 30, "good_rate": 0.64}
+    batch |= {"bounds": {"good_rate": "at_least"}, "upper_bounds": {"good_rate": 0.85}}
     assert department.published() == {"Home": batch}
     assert department.count_general() == 0
 

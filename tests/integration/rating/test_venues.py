@@ -11,7 +11,7 @@ from chassis.runtime.service import ANONYMOUS
 from chassis.util import request_context
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted
-from services.rating.encounters import anonymous_author_access, burst_detection, queries, venues
+from services.rating.encounters import author_access, burst_detection, queries, venues
 from services.rating.encounters.coercion_flags import Origin
 from services.rating.rectifications import commands as steps
 from services.rating.rectifications import queries as rectifications
@@ -64,22 +64,22 @@ def test_a_visit_is_rated_once_a_browser_and_day(rating_database, within, venue,
 
 def test_its_author_finds_the_rating_by_the_code(within, venue):
     code = visit(within, venue, comment="cold")["code"]
-    assert within(anonymous_author_access.get_anonymous_rating, code.upper().replace("-", " "))["comment"] == "cold"
+    assert within(author_access.get_rating_by_code, code.upper().replace("-", " "))["comment"] == "cold"
     for wrong in ("", "2222-2222-2222", "x" * 1_000_000, None):
         with pytest.raises(NotFound):
-            within(anonymous_author_access.get_anonymous_rating, wrong)
+            within(author_access.get_rating_by_code, wrong)
 
 
 def test_its_author_reads_the_answer_and_says_whether_it_is_put_right(rating_database, within, venue, officer):
     code = visit(within, venue, comment="cold")["code"]
     pass_night(rating_database, MORNING + NIGHT)
     (open_work,) = within(rectifications.list_rectifications, None, None, None, actor=officer)["items"]
-    assert within(anonymous_author_access.get_anonymous_rating, code)["answers"] == []
+    assert within(author_access.get_rating_by_code, code)["answers"] == []
     for action, note in (("verify", None), ("answer", "We heat now."), ("settle", "It is warm.")):
         within(steps.act, open_work["id"], action, note, None, actor=officer)
-    shown = within(anonymous_author_access.get_anonymous_rating, code)
+    shown = within(author_access.get_rating_by_code, code)
     assert (shown["answers"], shown["actions"]) == (["We heat now.", "It is warm."], ["satisfied", "dissatisfied"])
-    assert within(anonymous_author_access.reply, code, "satisfied")["actions"] == []
+    assert within(author_access.reply, code, "satisfied")["actions"] == []
 
 
 def test_removed_venue_cannot_be_rated(within, venue, officer):
@@ -196,7 +196,7 @@ def test_bot_burst_is_held_for_the_auditor(rating_database, within, venue, offic
     within(burst_detection.check_burst, venue, burst["kind"], 20, actor=AUDITOR, is_counted=True)
     assert [left["ratings"] for left in bursts_of(within, venue)] == [1]
     pass_night(rating_database, MORNING + DAY + NIGHT)
-    assert within(anonymous_author_access.get_anonymous_rating, given[-1]["code"])["held"] is None
+    assert within(author_access.get_rating_by_code, given[-1]["code"])["held"] is None
     with rating_database.transaction() as session:
         counted = "SELECT count(*) FROM anonymous_ratings WHERE place = :place"
         assert session.execute(text(counted), {"place": venue}).scalar_one() == at_once + 20 + is_new
@@ -204,7 +204,7 @@ def test_bot_burst_is_held_for_the_auditor(rating_database, within, venue, offic
 
 def test_rejected_burst_is_not_counted_and_its_authors_see_that(rating_database, within, venue, officer):
     given = [visit(within, venue, f"try-{each}", score=1, is_new=True) for each in range(12)]
-    assert within(anonymous_author_access.get_anonymous_rating, given[-1]["code"])["held"] == burst_detection.WAITING
+    assert within(author_access.get_rating_by_code, given[-1]["code"])["held"] == burst_detection.WAITING
     (burst,) = bursts_of(within, venue)
     assert (burst["ratings"], burst["scores"]) == (2, None), "what two people have said is not shown"
     within(burst_detection.check_burst, venue, burst["kind"], 2, actor=AUDITOR, is_counted=False)
@@ -213,10 +213,10 @@ def test_rejected_burst_is_not_counted_and_its_authors_see_that(rating_database,
         within(burst_detection.check_burst, venue, burst["kind"], 2, actor=AUDITOR, is_counted=True)
     pass_night(rating_database, MORNING + NIGHT)
     assert count_read(within, officer) == 10
-    assert within(anonymous_author_access.get_anonymous_rating, given[-1]["code"])["held"] == burst_detection.REFUSED
+    assert within(author_access.get_rating_by_code, given[-1]["code"])["held"] == burst_detection.REFUSED
     pass_night(rating_database, MORNING + DAY + burst_detection.RETENTION + NIGHT)
     with pytest.raises(NotFound):
-        within(anonymous_author_access.get_anonymous_rating, given[-1]["code"])
+        within(author_access.get_rating_by_code, given[-1]["code"])
 
 
 def test_only_auditors_decide_and_about_real_bursts(within, venue, officer):
