@@ -36,6 +36,7 @@ from services.identity.delegation.companies import representatives
 from services.identity.delegation.companies import store as companies
 from services.identity.delegation.companies.domain import Licence
 from services.identity.delegation.mandate_requests import store as request_store
+from services.identity.delegation.mandates import store as mandate_store
 from services.identity.login.form_recovery import store as unsent_store
 from services.identity.oauth import access_changes, signing_keys
 from services.identity.oauth import store as oauth_store
@@ -171,6 +172,7 @@ _REMOVERS = (
     recovery_store.remove_expired,
     notice_store.remove_expired,
     request_store.remove_expired,
+    mandate_store.forget_named,
     companies.remove_expired,
     invited.remove_expired,
     presence_store.remove_expired,

@@ -16,13 +16,13 @@ from services.identity.login import two_factor
 from services.identity.login.browser_session import Browser
 
 
-def begin_required_totp(tx: Transaction, pending: str) -> dict[str, str]:
+def begin_required_totp(tx: Transaction, pending: str, earlier: str | None = None) -> dict[str, str]:
     """Return a secret and a QR code to set up an authenticator app, like `enrolment.begin_totp`. Raise
     `SessionEnded` if the sign-in `pending` has expired or needs no new factor."""
     waiting = two_factor.require_pending(tx, pending)
     if not waiting.must_enrol:
         raise SessionEnded
-    return enrolment.offer_totp(tx, waiting.subject)
+    return enrolment.offer_totp(tx, waiting.subject, earlier)
 
 
 def finish_required_totp(

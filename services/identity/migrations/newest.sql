@@ -494,6 +494,7 @@ CREATE TABLE mandates (
     proof text,
     countersigned_by text,
     rests_since timestamp with time zone,
+    named_index bytea,
     CONSTRAINT mandates_check CHECK ((agent <> principal)),
     CONSTRAINT mandates_kind_check CHECK ((kind = ANY (ARRAY['authorisation'::text, 'guardianship'::text]))),
     CONSTRAINT mandates_scope CHECK ((((item IS NULL) AND (number IS NULL) AND (confirmed_by IS NOT NULL)) OR ((kind = 'authorisation'::text) AND ((item IS NULL) <> (number IS NULL)) AND (confirmed_by IS NULL))))
@@ -906,7 +907,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0070');
+INSERT INTO alembic_version VALUES ('0072');
 
 INSERT INTO history VALUES (0);
 
@@ -1290,6 +1291,8 @@ CREATE INDEX mandate_requests_of_phone ON mandate_requests USING btree (phone_in
 CREATE INDEX mandate_requests_of_principal ON mandate_requests USING btree (principal);
 
 CREATE INDEX mandates_of_agent ON mandates USING btree (agent, created_at);
+
+CREATE INDEX mandates_of_named ON mandates USING btree (named_index) WHERE (named_index IS NOT NULL);
 
 CREATE INDEX mandates_of_principal ON mandates USING btree (principal, created_at);
 

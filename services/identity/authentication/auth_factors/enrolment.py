@@ -31,26 +31,31 @@ _LIFETIME = timedelta(minutes=15)
 """How long a person can take to enter the first code from a new authenticator app."""
 
 
-def begin_totp(tx: Transaction, secret: str) -> dict[str, str]:
+def begin_totp(tx: Transaction, secret: str, earlier: str | None = None) -> dict[str, str]:
     """Return a secret and a QR code with which the person sets up an authenticator app. Raise `SessionEnded`, or
     `SignInTooOld` if the person has not just signed in."""
-    return offer_totp(tx, require_fresh_owner(tx, secret).account.subject)
+    return offer_totp(tx, require_fresh_owner(tx, secret).account.subject, earlier)
 
 
-def offer_totp(tx: Transaction, subject: str) -> dict[str, str]:
-    """Return a new secret for an authenticator app, also as a provisioning URI and a QR code.
+def offer_totp(tx: Transaction, subject: str, earlier: str | None) -> dict[str, str]:
+    """Return a secret for an authenticator app, also as a provisioning URI and a QR code.
 
     `sealed` is the same secret, encrypted. The browser sends it back together with the first code. So nothing is stored
-    for an app that the person never sets up.
+    for an app that the person never sets up. `earlier` is the `sealed` of an offer that the browser has shown before.
+    The app may have that secret already, so the offer is repeated until it expires.
     """
     account = identity_store.get_account(tx.session, subject)
     if account is None:
         raise SessionEnded
-    secret = totp.new_secret()
-    until = int((tx.now + _LIFETIME).timestamp())
-    encrypted = tx.keys.cipher(KEY_PURPOSE).encrypt(f"{until}.{secret}".encode(), _associated_data(subject))
+    cipher = tx.keys.cipher(KEY_PURPOSE)
+    sealed = earlier or ""
+    secret = _decrypt_offer(cipher, subject, sealed, tx.now)
+    if secret is None:
+        secret = totp.new_secret()
+        until = int((tx.now + _LIFETIME).timestamp())
+        sealed = cipher.encrypt(f"{until}.{secret}".encode(), _associated_data(subject)).hex()
     uri = totp.provisioning_uri(secret, account.shown)
-    return {"secret": secret, "uri": uri, "qr": totp.qr_code(uri), "sealed": encrypted.hex()}
+    return {"secret": secret, "uri": uri, "qr": totp.qr_code(uri), "sealed": sealed}
 
 
 def _associated_data(subject: str) -> bytes:

@@ -14,7 +14,6 @@ from onehall.contracts.events import CodeIssued
 from services.identity.authentication.otp import store
 from services.identity.authentication.otp.domain import (
     ANNOUNCED_FOR,
-    ANNOUNCEMENT,
     DAY,
     KINDS,
     LIFETIME,
@@ -52,7 +51,7 @@ def issue_code(tx: Transaction, recipient: Recipient, purpose: str, *, requested
     enforce_rate_limit(tx, ip_buckets)
     hashes = keys.hashes("address", recipient.counted_as)
     store.lock(session, {hashes[0], recipient.subject or hashes[0]})
-    _require_below_limits(session, hashes, recipient.subject, now)
+    _require_below_limits(session, hashes, recipient.subject, purpose, now)
     challenge, code = new_secret(), new_code()
     row = {
         "challenge": challenge,
@@ -99,9 +98,8 @@ def _series(tx: Transaction, recipient: Recipient, purpose: str, requested_in: s
     return tx.keys.codes.hash("series", f"{browser}\0{purpose}\0{person}") if browser else None
 
 
-def announce(tx: Transaction, phone: str, locale: str) -> None:
-    """Send a text message which says that somebody asks the owner of this phone number for permission to act for them.
-    The caller must limit how often this happens.
+def announce(tx: Transaction, address: str, locale: str, purpose: str, kind: str = SMS) -> None:
+    """Send the message of one of the `ANNOUNCEMENTS`. The caller must limit how often this happens.
 
     The message contains no code and does not count as one, because the person may need a code to sign in a moment
     later.
@@ -109,20 +107,22 @@ def announce(tx: Transaction, phone: str, locale: str) -> None:
     keys, challenge = tx.keys.codes, new_secret()
     row = {
         "challenge": challenge,
-        "purpose": ANNOUNCEMENT,
-        "kind": SMS,
+        "purpose": purpose,
+        "kind": kind,
         "locale": locale,
-        "address_hash": keys.hashes("address", f"{ANNOUNCEMENT}:{phone}")[0],
-        "address": keys.cipher.encrypt(phone.encode(), challenge.encode()),
+        "address_hash": keys.hashes("address", f"{purpose}:{address}")[0],
+        "address": keys.cipher.encrypt(address.encode(), challenge.encode()),
         "issued_at": tx.now,
         "expires_at": tx.now + ANNOUNCED_FOR,
     }
     store.add(tx.session, row)
-    outbox.add(tx.session, CodeIssued(challenge, SMS), sequence=1, actor=SYSTEM)
+    outbox.add(tx.session, CodeIssued(challenge, kind), sequence=1, actor=SYSTEM)
 
 
-def _require_below_limits(session: Session, hashes: Sequence[str], subject: str | None, now: datetime) -> None:
-    sent = store.count_today(session, hashes, subject, now)
+def _require_below_limits(
+    session: Session, hashes: Sequence[str], subject: str | None, purpose: str, now: datetime
+) -> None:
+    sent = store.count_today(session, hashes, subject, purpose, now)
     if sent.last_at is not None and now < sent.last_at + RESEND_AFTER:
         raise TooManyAttempts(_seconds_until(sent.last_at + RESEND_AFTER, now))
     if sent.to_address >= MAX_A_DAY_TO_ADDRESS or sent.to_account >= MAX_A_DAY_TO_ACCOUNT:

@@ -16,8 +16,11 @@ MAX_ATTEMPTS = 5
 such a limit for secrets with less than 64 bits."""
 
 RESEND_AFTER = timedelta(seconds=35)
-"""How long we wait before we send another code to the same address. Providers of text messages accept only one message
-to a number in 30 seconds, counted from when they received the last one."""
+"""How long we wait before we repeat an unused code: one to the same address, for the same purpose. Providers of text
+messages accept only one message to a number in 30 seconds, counted from when they received the last one.
+
+Any other code is issued at once, because the person has none that they could use instead. If the provider defers it,
+the sender retries."""
 
 DAY = timedelta(hours=24)
 MAX_A_DAY_TO_ADDRESS = 10
@@ -30,9 +33,12 @@ KINDS = (MAIL, SMS)
 ANNOUNCED_FOR = timedelta(hours=1)
 """How long we try to send a message that announces something and has no code."""
 
-ANNOUNCEMENT = "mandate-request"
-"""The purpose of a message without a code. It says that somebody asks the owner of the phone number for permission to
-act for them."""
+MANDATE_ASKED = "mandate-request"
+MANDATE_OFFER = "mandate-offer"
+ACCOUNT_CLOSED = "account-closed"
+ANNOUNCEMENTS = (MANDATE_ASKED, MANDATE_OFFER, ACCOUNT_CLOSED)
+"""The purposes of messages without a code. They say that somebody asks the owner of the phone number for a mandate, or
+offers them one, or that their account is closed."""
 
 CHANNEL_OF = {EMAIL: MAIL, PHONE: SMS}
 """The kind of message that reaches an email address or a phone number. `ADDRESS_OF` is the reverse."""

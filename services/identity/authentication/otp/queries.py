@@ -58,7 +58,7 @@ def list_taken(tx: Transaction, challenges: list[str]) -> dict[str, TakenAddress
 
 def list_announced(tx: Transaction, challenges: list[str]) -> dict[str, dict[str, Any]]:
     """Return what is needed to send messages that announce something and have no code: for each id (`challenge`) the
-    `kind` of message, `address` and `locale`.
+    `kind` of message, `purpose`, `address` and `locale`.
 
     If an account has the phone number, the message is in the language of its owner. Raise `NotPermitted`,
     `InvalidInput`.
@@ -77,6 +77,7 @@ def list_announced(tx: Transaction, challenges: list[str]) -> dict[str, dict[str
     return {
         challenge: {
             "kind": row.kind,
+            "purpose": row.purpose,
             "address": address,
             "locale": locales.get(holders.get((ADDRESS_OF[row.kind], address), ""), row.locale),
         }

@@ -35,7 +35,7 @@ def send_to(
     """
     purpose = allowance.purpose
     address = persons.get_confirmed(tx.session, tx.keys.vault, subject or "", ADDRESS_OF[channel])
-    is_free = store.may_be_sent(tx.session, subject or "", purpose, allowance.max_per_day, tx.now)
+    is_free = store.may_be_sent(tx.session, subject or "", channel, purpose, allowance.max_per_day, tx.now)
     if subject is not None and address is not None and is_free:
         return subject, issue_code(tx, Recipient(address, channel, subject, locale), purpose)
     # use a new invented address each time. Codes to one address are counted, and `TooManyAttempts` would tell strangers

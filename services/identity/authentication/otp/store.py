@@ -11,7 +11,7 @@ from sqlalchemy.sql.elements import ColumnElement
 
 from chassis.db.database import Session
 from services.identity.authentication.otp.domain import (
-    ANNOUNCEMENT,
+    ANNOUNCEMENTS,
     DAY,
     MAX_A_DAY_TO_ADDRESS,
     MAX_ATTEMPTS,
@@ -35,25 +35,31 @@ def lock(session: Session, names: Iterable[str]) -> None:
         session.execute(select(func.pg_advisory_xact_lock(_LOCK_CLASS, func.hashtext(name))))
 
 
-def count_today(session: Session, hashes: Sequence[str], subject: str | None, now: datetime) -> Any:
-    """Return how many one-time codes were sent to this address and to this account in the last 24 hours, and the times
-    of the newest and the oldest."""
+def count_today(session: Session, hashes: Sequence[str], subject: str | None, purpose: str, now: datetime) -> Any:
+    """Return how many one-time codes were sent to this address and to this account in the last 24 hours, the time of
+    the oldest, and that of the newest unused one for this purpose."""
     is_address = codes.c.address_hash.in_(hashes)
     is_account = codes.c.subject == subject if subject is not None else codes.c.subject.is_(None) & is_address
     found = select(
         func.count().filter(is_address).label("to_address"),
         func.count().filter(is_account).label("to_account"),
-        func.max(codes.c.issued_at).filter(is_address).label("last_at"),
+        func.max(codes.c.issued_at).filter(is_address, *_is_unused_for(purpose)).label("last_at"),
         func.min(codes.c.issued_at).label("oldest_at"),
     ).where(or_(is_address, is_account), codes.c.issued_at > now - DAY)
     return session.execute(found).one()
 
 
-def may_be_sent(session: Session, subject: str, purpose: str, max_per_day: int, now: datetime) -> bool:
-    """Return whether the limits allow another one-time code to this account now. `max_per_day` is how many codes it can
-    get in a day for this purpose."""
+def _is_unused_for(purpose: str) -> tuple[ColumnElement[bool], ...]:
+    # a used claim counts as well, because a stranger would otherwise learn that the address has an account now
+    return (codes.c.purpose == purpose, codes.c.used_at.is_(None) | codes.c.is_claim)
+
+
+def may_be_sent(session: Session, subject: str, kind: str, purpose: str, max_per_day: int, now: datetime) -> bool:
+    """Return whether the limits allow another one-time code to this account now, in a message of this `kind`.
+    `max_per_day` is how many codes it can get in a day for this purpose."""
     for_it = func.count().filter(codes.c.purpose == purpose)
-    sent = select(func.count(), for_it, func.max(codes.c.issued_at))
+    newest = func.max(codes.c.issued_at).filter(codes.c.kind == kind, *_is_unused_for(purpose))
+    sent = select(func.count(), for_it, newest)
     of_today = (codes.c.subject == subject, codes.c.issued_at > now - DAY)
     count, of_purpose, last_at = session.execute(sent.where(*of_today)).one()
     is_too_soon = last_at is not None and now < last_at + RESEND_AFTER
@@ -132,7 +138,7 @@ def list_unsent(session: Session, challenges: Sequence[str], now: datetime) -> l
 def list_announced(session: Session, challenges: Sequence[str], now: datetime) -> list[Any]:
     """Return the messages with these ids that announce something and have no code. Those that were already sent are
     left out."""
-    waits = (codes.c.purpose == ANNOUNCEMENT, codes.c.address.is_not(None), codes.c.expires_at > now)
+    waits = (codes.c.purpose.in_(ANNOUNCEMENTS), codes.c.address.is_not(None), codes.c.expires_at > now)
     return list(session.execute(select(codes).where(codes.c.challenge.in_(challenges), *waits)))
 
 
@@ -153,7 +159,7 @@ def count_before(session: Session, challenges: Sequence[str]) -> dict[str, int]:
 def forget_codes(session: Session, challenges: Sequence[str]) -> None:
     """Remove the digits of one-time codes that were sent, because their hashes are enough to check them. From a message
     without a code, remove the address."""
-    address = case((codes.c.purpose != ANNOUNCEMENT, codes.c.address))
+    address = case((codes.c.purpose.not_in(ANNOUNCEMENTS), codes.c.address))
     session.execute(update(codes).where(codes.c.challenge.in_(challenges)).values(code=None, address=address))
 
 

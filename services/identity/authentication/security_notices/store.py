@@ -180,6 +180,12 @@ def use_with(session: Session, subject: str, then: datetime, now: datetime, reta
     return sorted(session.execute(used.returning(notices)), key=lambda row: row.told_at, reverse=True)
 
 
+def list_added_factors(session: Session, subject: str, now: datetime) -> list[str]:
+    """Return the kind of each second factor that the answer "this was not me" would remove (`use_with`)."""
+    added = select(notices.c.change).where(*_is_live(now), notices.c.subject == subject, notices.c.change.in_(ADDED))
+    return [change.removesuffix("-added") for change in session.execute(added).scalars()]
+
+
 def is_recovered_since(session: Session, notice: Any, now: datetime) -> bool:
     """Return whether somebody has recovered the account after this security notice was sent."""
     return _has_later(session, notice, now, (security.PASSWORD_RECOVERED,))

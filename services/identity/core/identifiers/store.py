@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from services.identity.core import tables as identity_tables
 from services.identity.core.assurance import REGISTRY
 from services.identity.core.encryption import DecryptionError
-from services.identity.core.identifiers.domain import DOCUMENTS, EMAIL, Particulars
+from services.identity.core.identifiers.domain import DOCUMENTS, EMAIL, PHONE, Particulars
 from services.identity.core.identifiers.tables import assurance_changes, identifiers
 from services.identity.core.identifiers.vault import Vault
 
@@ -298,3 +298,13 @@ def try_to_decrypt(vault: Vault, row: Any) -> str | None:
 
 def _account_of(subject: str) -> Any:
     return update(identity_tables.accounts).where(identity_tables.accounts.c.subject == subject)
+
+
+def list_phones(session: Session, vault: Vault, subjects: Sequence[str]) -> dict[str, str]:
+    """Return the confirmed phone numbers of these people, by account. People without one are left out."""
+    row = identifiers.c
+    held = select(row.subject, row.kind, row.sealed, row.key_id).where(
+        row.subject.in_(subjects), row.kind == PHONE, row.confirmed_at.is_not(None)
+    )
+    rows = session.execute(held).all() if subjects else ()
+    return {each.subject: number for each in rows if (number := decrypt_row(vault, each))}

@@ -107,7 +107,7 @@ PERSON_SEARCH = Rule("person-search", 30, timedelta(minutes=1))
 few to try out numbers."""
 
 MANDATE_REQUEST = Rule("mandate-request", 10, timedelta(hours=3))
-"""The limit for how often one person can ask others for permission to act for them."""
+"""The limit for how often one person can ask others for a mandate, or offer them one."""
 
 COMPANY_INVITATION = Rule("company-invitation", 20, timedelta(days=1) / 20)
 """The limit for invitations of one company."""
@@ -116,7 +116,7 @@ COMPANY_CLAIM = Rule("company-claim", 5, timedelta(days=1) / 5)
 """The limit for companies that one person claims to represent, and for which the register names somebody else."""
 
 REQUESTED_PHONE = Rule("requested-phone", 2, timedelta(hours=24))
-"""The limit for text messages to one phone number which say that somebody asks to act for its owner. It counts the
+"""The limit for text messages to one phone number which ask its owner for a mandate, or offer one. It counts the
 requests of all people together.
 
 If the limit is reached, the request is still made, but no message is sent. The owner of the number finds the request

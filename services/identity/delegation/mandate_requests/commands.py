@@ -7,12 +7,15 @@ import uuid
 from dataclasses import replace
 from typing import Final
 
+from chassis.messaging import outbox
 from onehall.contracts import access
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import MandateAgreed
 from onehall.contracts.security import MANDATE_GIVEN
 from services.identity.authentication.auth_factors.sign_in_methods import require_not_refused
 from services.identity.authentication.counter_presence.domain import CHANNEL, CLERK
 from services.identity.authentication.otp.commands import announce
+from services.identity.authentication.otp.domain import MANDATE_ASKED
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.core.audit_log.commands import record_action
 from services.identity.core.audit_log.domain import DataAccess
@@ -63,7 +66,7 @@ def ask(tx: Transaction, phone: object, item: object, locale: str) -> str:
     store.add(session, request)
     invited.keep(session, tx.keys.vault, agent, (_PHONE, number), now + domain.ANSWER_PERIOD)
     if is_welcome and not take(session, [tx.keys.limits.bucket(REQUESTED_PHONE, number)], now):
-        announce(tx, number, locale)
+        announce(tx, number, locale, MANDATE_ASKED)
     return request.id
 
 
@@ -84,6 +87,7 @@ def agree(tx: Transaction, request_id: object) -> str | None:
         notify_change(tx, principal, MANDATE_GIVEN)
     its_id = mandate.id if mandate else None
     store.answer(tx.session, request.id, answer=AGREED, answered_at=tx.now, principal=principal, mandate=its_id)
+    _notify_agent(tx, request)
     return its_id
 
 
@@ -124,9 +128,15 @@ def confirm(tx: Transaction, request_id: object) -> str:
     mandates.add(tx.session, mandate)
     notify_change(tx, principal, MANDATE_GIVEN)
     store.answer(tx.session, request.id, answer=AGREED, answered_at=tx.now, principal=principal, mandate=mandate.id)
+    if request.agent != actor.subject:
+        _notify_agent(tx, request)
     data_access = DataAccess.by(actor, principal, access.MANDATE, role=CLERK, purpose=access.COUNTER)
     record_action(tx, replace(data_access, viewer=actor.act))
     return mandate.id
+
+
+def _notify_agent(tx: Transaction, request: MandateRequest) -> None:
+    outbox.add_alone(tx.session, [MandateAgreed(notice=str(uuid.uuid4()), account=request.agent)], tx.actor)
 
 
 def _require_asked(tx: Transaction, request_id: object, subject: str) -> MandateRequest:

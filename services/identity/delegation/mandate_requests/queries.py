@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import PHONE, mask
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.mandate_requests import store
@@ -38,7 +39,7 @@ def list_asked(tx: Transaction) -> dict[str, Any]:
         for each in store.list_of(tx.session, subject)
         if each.request.agent != subject and (each.request.is_open(now) or each.request.needs_counter(now))
     ]
-    phones = store.list_phones(tx.session, tx.keys.vault, [each.request.agent for each in asked])
+    phones = persons.list_phones(tx.session, tx.keys.vault, [each.request.agent for each in asked])
     return {
         "asked": [_view(tx, each, each.agent, _masked(phones.get(each.request.agent))) for each in asked],
         "given": [each for each in list_mandates(tx)["given"] if each["status"] == LIVE],

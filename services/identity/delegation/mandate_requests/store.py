@@ -16,9 +16,7 @@ from chassis.domain.responses.companies import MAX_COMPANIES
 from services.identity.core import tables
 from services.identity.core.assurance import CHECKED
 from services.identity.core.identifiers.domain import PHONE
-from services.identity.core.identifiers.store import decrypt_row
 from services.identity.core.identifiers.tables import identifiers
-from services.identity.core.identifiers.vault import Vault
 from services.identity.delegation.companies.domain import INVITATION_LIFETIME
 from services.identity.delegation.mandate_requests.domain import (
     AGREED,
@@ -30,6 +28,7 @@ from services.identity.delegation.mandate_requests.domain import (
     MandateRequest,
 )
 from services.identity.delegation.mandate_requests.tables import mandate_requests
+from services.identity.delegation.mandates.domain import OFFER_LIFETIME
 
 _ROW = [mandate_requests.c[field.name] for field in fields(MandateRequest)]
 _MAX_LISTED: Final = 50
@@ -60,6 +59,16 @@ _FIRST = Prepared(
         WHERE (agreed.agent = :subject OR agreed.principal = :subject)
             AND agreed.answer = 'agreed' AND agreed.mandate IS NULL AND agreed.answered_at > :agreed_since
         ORDER BY agreed.answered_at DESC, agreed.id LIMIT 5)
+        UNION ALL
+        (SELECT offer.id::text, 'offers', principal.name, offer.item, offer.number, offer.created_at
+        FROM mandates AS offer JOIN accounts AS principal ON principal.subject = offer.principal
+        WHERE (
+            offer.agent = :subject OR offer.named_index = ANY (
+                ARRAY(SELECT blind_index FROM identifiers WHERE subject = :subject AND confirmed_at IS NOT NULL)
+            )
+        ) AND offer.kind = 'authorisation' AND offer.accepted_at IS NULL AND offer.ended_at IS NULL
+            AND offer.created_at > :offered_since AND offer.ends_at > :now AND offer.principal <> :subject
+        ORDER BY offer.created_at DESC, offer.id LIMIT 5)
         UNION ALL
         (SELECT held.id::text, 'acts', principal.name, held.item, held.number, held.accepted_at
         FROM mandates AS held JOIN accounts AS principal ON principal.subject = held.principal
@@ -117,11 +126,12 @@ def list_first(session: Session, subject: str, now: datetime) -> dict[str, list[
     nothing for them.
 
     `kind` says what each entry is: somebody asks the person (`asks`), the person has asked somebody (`asked`), a clerk
-    has to see documents (`counter`), the person may act for somebody (`acts`), or somebody may act for the person or
-    has done so (`helps`). `id` is the id of the request or permission. For `helps` it is the account of the other
-    person, which `acts` has as `account`.
+    has to see documents (`counter`), somebody offers a mandate (`offers`), the person may act for somebody (`acts`),
+    or somebody may act for the person or has done so (`helps`). `id` is the id of the request or permission. For
+    `helps` it is the account of the other person, which `acts` has as `account`.
     """
     times = {"waits_since": now - ANSWER_PERIOD, "agreed_since": now - COUNTER_PERIOD, "now": now}
+    times["offered_since"] = now - OFFER_LIFETIME
     limits = {"invited_since": now - INVITATION_LIFETIME, "max_companies": MAX_COMPANIES + _MAX_INVITATIONS}
     rows = _FIRST.execute(session, {"subject": subject, **limits, **times}).all()
     companies = [{"id": row.id, "name": row.name} | row.company for row in rows if row.company]
@@ -220,16 +230,6 @@ def _named(row: Any) -> NamedRequest:
     values = dict(row._mapping)
     agent, assurance, principal = (values.pop(name) for name in ("agent_name", "assurance", "principal_name"))
     return NamedRequest(MandateRequest(**values), agent, assurance >= CHECKED, principal)
-
-
-def list_phones(session: Session, vault: Vault, subjects: Sequence[str]) -> dict[str, str]:
-    """Return the confirmed phone numbers of these people, by account. People without one are left out."""
-    row = identifiers.c
-    held = select(row.subject, row.kind, row.sealed, row.key_id).where(
-        row.subject.in_(subjects), row.kind == PHONE, row.confirmed_at.is_not(None)
-    )
-    rows = session.execute(held).all() if subjects else ()
-    return {each.subject: number for each in rows if (number := decrypt_row(vault, each))}
 
 
 def answer(session: Session, request_id: str, **changes: Any) -> None:

@@ -4,6 +4,7 @@ and each needs one transaction."""
 from __future__ import annotations
 
 import uuid
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -15,9 +16,11 @@ from services.identity.authentication.security_notices.commands import notify_ch
 from services.identity.core import store as identity_store
 from services.identity.core.identifiers import domain as identifiers
 from services.identity.core.identifiers import lookup
+from services.identity.core.rate_limits.domain import MANDATE_REQUEST
+from services.identity.core.rate_limits.limiter import enforce_rate_limit
 from services.identity.core.text_validation import is_text
 from services.identity.core.transaction import Transaction
-from services.identity.delegation.mandates import domain, store
+from services.identity.delegation.mandates import domain, offers, store
 from services.identity.delegation.mandates.domain import Mandate
 from services.identity.delegation.mandates.guardianships import end_mandate
 from services.identity.delegation.mandates.queries import view
@@ -31,7 +34,7 @@ def grant(tx: Transaction, agent: object, item: object, number: object, until: o
 
     `agent` is the other person's ID number, phone number or user name. The response is the same if there is no such
     person. The caller gets a notice, because it may have been somebody else with their account. Raise `NotPermitted`,
-    or `InvalidInput`, for example if the caller has given too many permissions.
+    `TooManyAttempts`, or `InvalidInput`, for example if the caller has given too many permissions.
     """
     session, now = tx.session, tx.now
     principal = domain.require_known_client(tx.actor)
@@ -46,12 +49,14 @@ def grant(tx: Transaction, agent: object, item: object, number: object, until: o
     subject = lookup.find(session, tx.keys.vault, named)
     if subject == principal:
         raise InvalidInput([Fault(pointer="/agent", rule="not", value="yourself")])
+    enforce_rate_limit(tx, [tx.keys.limits.bucket(MANDATE_REQUEST, principal)])
+    identifier = _read_identifier(named)
     mandate = Mandate(
         id=str(uuid.uuid4()),
         kind=domain.AUTHORISATION,
         principal=principal,
         agent=subject,
-        named=_masked(named),
+        named=identifiers.mask(*identifier) if identifier else named[:2] + "***",
         item=its_item,
         number=its_number,
         created_at=now,
@@ -59,6 +64,10 @@ def grant(tx: Transaction, agent: object, item: object, number: object, until: o
         client=tx.actor.client,
     )
     store.add(session, mandate)
+    if subject is not None:
+        offers.notify_account(tx, mandate, subject)
+    elif identifier is not None:
+        offers.keep_for_holder(tx, mandate, identifier)
     notify_change(tx, principal, MANDATE_GIVEN)
     account = identity_store.get_account(session, principal)
     return view(NamedMandate(mandate, account.name if account else "", None), principal, now)
@@ -96,12 +105,12 @@ def _require_not_too_many(session: Session, principal: str, now: datetime) -> No
         raise InvalidInput([Fault(pointer="/agent", rule="maxADay", value=domain.MAX_PER_DAY)])
 
 
-def _masked(named: str) -> str:
+def _read_identifier(named: str) -> tuple[str, str] | None:
     for kind in identifiers.KINDS:
         value = identifiers.normalize(kind, named)
         if value is not None:
-            return identifiers.mask(kind, value)
-    return named[:2] + "***"
+            return kind, value
+    return None
 
 
 def _require(tx: Transaction, mandate_id: object) -> Mandate:
@@ -109,6 +118,10 @@ def _require(tx: Transaction, mandate_id: object) -> Mandate:
     ends. Raise `NotFound`."""
     subject = domain.require_own(tx.actor)
     mandate = store.load(tx.session, mandate_id, lock=True)
-    if mandate is None or subject not in (mandate.principal, mandate.agent):
+    if mandate is None:
+        raise NotFound("mandate")
+    if mandate.agent is None and mandate.is_offered(tx.now) and store.claim(tx.session, mandate.id, subject):
+        return replace(mandate, agent=subject)
+    if subject not in (mandate.principal, mandate.agent):
         raise NotFound("mandate")
     return mandate

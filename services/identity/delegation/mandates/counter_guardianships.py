@@ -240,6 +240,7 @@ def _begin(tx: Transaction, mandate: Mandate, ward: _Ward) -> Mandate:
         guardianships.put_in_force(tx, mandate)
         return replace(mandate, accepted_at=tx.now)
     guardianships.announce_waiting(tx, mandate)
+    guardianships.ask_second_clerks(tx, mandate)
     return mandate
 
 

@@ -22,6 +22,7 @@ from onehall.contracts.events import (
     CoGuardianAdded,
     GuardianAdded,
     GuardianshipEnded,
+    GuardianshipToCheck,
     GuardianshipWaiting,
     WardCasesHeld,
 )
@@ -94,6 +95,17 @@ def put_in_force(tx: Transaction, mandate: Mandate) -> None:
 def announce_waiting(tx: Transaction, mandate: Mandate) -> None:
     for account in (mandate.principal, str(mandate.agent)):
         publish(tx, GuardianshipWaiting(account))
+
+
+def ask_second_clerks(tx: Transaction, mandate: Mandate) -> None:
+    """Notify the first clerk's colleagues. If the hall has none, the guardian goes to another, so notify all clerks."""
+    halls = store.list_clerks(tx.session)
+    excluded = {mandate.confirmed_by, *list_family(tx, mandate.principal)}
+    clerks = sorted(halls.keys() - excluded)
+    colleagues = [clerk for clerk in clerks if halls[clerk] == tx.actor.hall]
+    events = [GuardianshipToCheck(str(uuid.uuid4()), clerk) for clerk in colleagues or clerks]
+    if events:
+        outbox.add_alone(tx.session, events, tx.actor)
 
 
 def end_as_clerk(tx: Transaction, mandate: Mandate) -> None:

@@ -21,7 +21,7 @@ def list_mandates(tx: Transaction) -> dict[str, Any]:
     received = [
         named
         for named in found
-        if named.mandate.agent == subject and (_has_agent_agreed(named.mandate) or named.mandate.is_offered(now))
+        if named.mandate.principal != subject and (_has_agent_agreed(named.mandate) or named.mandate.is_offered(now))
     ]
     given = [named for named in found if named.mandate.principal == subject]
     return {
@@ -30,18 +30,13 @@ def list_mandates(tx: Transaction) -> dict[str, Any]:
 
 
 def view(named: NamedMandate, subject: str, now: datetime) -> dict[str, Any]:
-    """Return a permission to act, as this person may see it.
-
-    The person who gives it sees the other one's name only after that person has accepted. Otherwise they could find out
-    whose a phone number or ID number is.
-    """
+    """Return a permission to act, as this person may see it."""
     mandate = named.mandate
     is_given = mandate.principal == subject
-    agent = named.agent if _has_agent_agreed(mandate) else mandate.named
     return {
         "id": mandate.id,
         "kind": mandate.kind,
-        "name": agent if is_given else named.principal,
+        "name": name_agent(named) if is_given else named.principal,
         "item": mandate.item,
         "number": mandate.number,
         "status": mandate.status(now),
@@ -49,6 +44,12 @@ def view(named: NamedMandate, subject: str, now: datetime) -> dict[str, Any]:
         "ends_at": time_view(mandate.ended_at or mandate.ends_at),
         "ended_by": mandate.ended_by,
     }
+
+
+def name_agent(named: NamedMandate) -> str | None:
+    """The giver sees the agent's name only after the agent has accepted. Otherwise they could find out whose a phone
+    number or ID number is."""
+    return named.agent if _has_agent_agreed(named.mandate) else named.mandate.named
 
 
 def _has_agent_agreed(mandate: domain.Mandate) -> bool:

@@ -3,23 +3,32 @@
 from __future__ import annotations
 
 import uuid
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import asdict, dataclass, fields
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, Text, cast, func, insert, select, tuple_, update
+from sqlalchemy import ColumnElement, Select, Text, any_, cast, func, insert, select, text, tuple_, update
 
 from chassis.db.database import Session
 from chassis.domain.responses.guardianships import Proof
 from services.identity.core import tables as identity_tables
-from services.identity.delegation.mandates.domain import AUTHORISATION, GUARDIANSHIP, Mandate
+from services.identity.core.accounts.roles import CLERK
+from services.identity.core.identifiers.tables import identifiers
+from services.identity.core.store import IS_OPEN
+from services.identity.delegation.mandates.domain import AUTHORISATION, GUARDIANSHIP, OFFER_LIFETIME, Mandate
 from services.identity.delegation.mandates.tables import mandates
 
 _ROW = [mandates.c[field.name] for field in fields(Mandate)]
 _MAX_LISTED = 200
 _MAX_PRINCIPALS = 30
 """How many people an access token names at most. It has to fit into an HTTP header."""
+_REPLACE_INDEXES = text(
+    """
+    UPDATE mandates SET named_index = changed.new
+    FROM unnest(CAST(:old AS bytea[]), CAST(:new AS bytea[])) AS changed (old, new) WHERE named_index = changed.old
+    """
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,12 +110,13 @@ def _read_waiting(row: Any) -> Waiting:
 
 
 def list_of(session: Session, subject: str, *conditions: ColumnElement[bool]) -> list[NamedMandate]:
-    """Return the permissions to act that this person has given or received, the newest first."""
+    """Return the permissions to act that this person has given or received, or that were offered to a number of
+    theirs, the newest first."""
     principal, agent = (identity_tables.accounts.alias(name) for name in ("principal", "agent"))
     joined = mandates.join(principal, principal.c.subject == mandates.c.principal).outerjoin(
         agent, agent.c.subject == mandates.c.agent
     )
-    is_mine = (mandates.c.principal == subject) | (mandates.c.agent == subject)
+    is_mine = (mandates.c.principal == subject) | (mandates.c.agent == subject) | _is_named(subject)
     found = select(*_ROW, principal.c.name.label("principal_name"), agent.c.name.label("agent_name"))
     found = (
         found.select_from(joined)
@@ -115,6 +125,47 @@ def list_of(session: Session, subject: str, *conditions: ColumnElement[bool]) ->
         .limit(_MAX_LISTED)
     )
     return [_named(row) for row in session.execute(found)]
+
+
+def _is_named(subject: str) -> ColumnElement[bool]:
+    row = identifiers.c
+    own = select(row.blind_index).where(row.subject == subject, row.confirmed_at.is_not(None))
+    return (mandates.c.named_index == any_(func.array(own.scalar_subquery()))) & (mandates.c.principal != subject)
+
+
+def save_named_index(session: Session, mandate_id: str, index: bytes) -> None:
+    session.execute(update(mandates).where(mandates.c.id == mandate_id).values(named_index=index))
+
+
+def claim(session: Session, mandate_id: str, subject: str) -> bool:
+    """Make this person the agent of an offer that waits for a number of theirs. Return whether it does."""
+    waiting = update(mandates).where(mandates.c.id == mandate_id, _is_named(subject))
+    return session.execute(waiting.values(agent=subject, named_index=None).returning(mandates.c.id)).first() is not None
+
+
+def replace_indexes(session: Session, indexes: Mapping[bytes, bytes]) -> None:
+    """Let waiting offers follow a key rotation. `indexes` maps the old blind indexes to the new ones."""
+    if indexes:
+        session.execute(_REPLACE_INDEXES, {"old": list(indexes), "new": list(indexes.values())})
+
+
+def forget_named(session: Session, now: datetime) -> None:
+    """Delete the blind indexes of expired offers, whose holders may never have had an account."""
+    expired = (mandates.c.named_index.is_not(None), mandates.c.created_at <= now - OFFER_LIFETIME)
+    session.execute(update(mandates).where(*expired).values(named_index=None))
+
+
+def was_declined(session: Session, principal: str, agent: str) -> bool:
+    row = mandates.c
+    declined = (row.principal == principal, row.agent == agent, row.accepted_at.is_(None), row.ended_by == "agent")
+    return session.execute(select(row.id).where(*declined).limit(1)).first() is not None
+
+
+def list_clerks(session: Session) -> dict[str, str | None]:
+    """Return the hall of each clerk who can sign in."""
+    account = identity_tables.accounts.c
+    found = select(account.subject, account.hall).where(account.roles.contains([CLERK]), *IS_OPEN)
+    return {row.subject: row.hall for row in session.execute(found)}
 
 
 def _named(row: Any) -> NamedMandate:

@@ -3,7 +3,7 @@ can see who could act for them, and until when."""
 
 from __future__ import annotations
 
-from sqlalchemy import Column, ForeignKey, Index, Table, Text, text
+from sqlalchemy import Column, ForeignKey, Index, LargeBinary, Table, Text, text
 from sqlalchemy.dialects.postgresql import UUID
 
 from services.identity.core.tables import Moment, metadata
@@ -17,6 +17,8 @@ mandates = Table(
     # null if the person who was named has no account. The person who gives the permission does not learn this
     Column("agent", Text, ForeignKey("accounts.subject")),
     Column("named", Text),  # the name by which the principal named the agent, masked
+    # while there is no agent: the blind index of the number or address whose holder can accept the offer
+    Column("named_index", LargeBinary),
     Column("item", Text),
     Column("number", Text),
     Column("created_at", Moment, nullable=False),
@@ -36,6 +38,7 @@ mandates = Table(
         "id",
         postgresql_where=text("kind = 'guardianship' AND accepted_at IS NULL AND ended_at IS NULL"),
     ),
+    Index("mandates_of_named", "named_index", postgresql_where=text("named_index IS NOT NULL")),
     Index("mandates_of_principal", "principal", "created_at"),
     Index("mandates_of_agent", "agent", "created_at"),
 )

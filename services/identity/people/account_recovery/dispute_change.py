@@ -36,6 +36,7 @@ from services.identity.delegation.mandates import store as mandate_store
 from services.identity.people.account_recovery import store as recovery_store
 from services.identity.people.account_recovery import waiting_period
 from services.identity.people.account_recovery.domain import BY_STAFF
+from services.identity.people.account_recovery.way_back import predict_way_back
 
 _STOPS_ONLY = (security.RECOVERY_BEGUN, security.RECOVERY_READY, *security.OBJECTIONS)
 """Notices that somebody has begun to recover the account, or has objected to this. Nobody has set a new password yet.
@@ -52,8 +53,9 @@ def get_notice(call: Call, code: str) -> dict[str, Any]:
     - `needs_card`: after the answer, only a clerk who has seen the identity card can recover the account.
     - `is_by_card`: a clerk has already seen the card of the person who recovers the account, and the answer cannot stop
       this.
-    - `wait_seconds`: how long the person then waits until they can set a new password, because the answer gives the
-      account a previous address back. It is 0 if the answer changes no address.
+    - `restores_address`: the answer gives the account a previous address back.
+    - `way_back` and `wait_seconds`: how the person can set a new password once the account is locked, and how long they
+      wait for it (see the module `way_back`).
     """
     notice = _require_refusable(require_notice(call, code))
     with call.transaction() as tx:
@@ -96,13 +98,16 @@ def _shown(tx: Transaction, notice: Any) -> dict[str, Any]:
     needs_card, stops_only = notice.change in security.OBJECTIONS, _stops_only(tx, notice)
     spared = _spared(tx, notice.subject) if stops_only and not needs_card else ()
     changes_address = not stops_only and not needs_card and store.has_changed_address(tx.session, notice, tx.now)
+    way_back = predict_way_back(tx, notice.subject, restores_address=changes_address)
     return {
         "change": notice.change,
         "at": notice.told_at.isoformat(),
         "stops_only": stops_only,
         "needs_card": needs_card,
         "is_by_card": any(each.way in spared for each in recovery_store.list_of(tx.session, notice.subject)),
-        "wait_seconds": int(tx.configuration.recovery_waits[1].total_seconds()) if changes_address else 0,
+        "restores_address": changes_address,
+        "way_back": str(way_back.route),
+        "wait_seconds": int(way_back.wait.total_seconds()),
     }
 
 
@@ -129,7 +134,7 @@ def _refuse(tx: Transaction, notice: Any) -> dict[str, Any]:
     factor_store.lock_all_pending(session, subject)
     waiting_period.lock(session, subject)
     shown, spared = _shown(tx, notice), _spared(tx, subject)
-    is_disputed = not shown["stops_only"] and (shown["needs_card"] or shown["wait_seconds"])
+    is_disputed = not shown["stops_only"] and (shown["needs_card"] or shown["restores_address"])
     retain_until = now + (disputes.MAX_DURATION if is_disputed else commands.LIFETIME)
     if not store.use(session, notice.id, now, retain_until):
         raise NotFound("notice")

@@ -31,6 +31,7 @@ from services.identity.delegation.mandate_requests import store as request_store
 from services.identity.delegation.mandate_requests.domain import AGREED, DECLINED
 from services.identity.delegation.mandates import store as mandate_store
 from services.identity.delegation.mandates.domain import AUTHORISATION
+from services.identity.delegation.mandates.queries import name_agent
 from services.identity.delegation.postal_addresses import store as postal_store
 from services.identity.delegation.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
 
@@ -84,7 +85,7 @@ def _list_agents(tx: Transaction, subject: str) -> list[dict[str, Any]]:
     """Return who may act for the account's owner, and who will as soon as a clerk has seen their documents. Guardians
     are left out, because a clerk has confirmed them."""
     given = [
-        _leftover(MANDATE, each.agent or each.mandate.named or "", each.mandate.ends_at, each.mandate.id)
+        _leftover(MANDATE, name_agent(each) or "", each.mandate.ends_at, each.mandate.id)
         for each in mandate_store.list_of(tx.session, subject)
         if each.mandate.principal == subject
         and each.mandate.kind == AUTHORISATION

@@ -73,11 +73,12 @@ def _again(tx: Transaction, known: Recovery) -> Recovery:
 
 def on_ready(tx: Transaction, due: Due) -> None:
     """Send the link for a new password, because the waiting time is over. It goes to the address that the person has
-    proved. All addresses of the account get a notice."""
+    proved. All other addresses of the account get a notice. Its code looks like that of the link but stops the
+    recovery, so no address gets both."""
     recovery = store.get(tx.session, due.key, tx.now)
     if recovery is None or store.get_recoverable(tx.session, recovery.subject) is None:
         return
-    notices.notify_change(tx, recovery.subject, security.RECOVERY_READY)
+    notices.notify_change(tx, recovery.subject, security.RECOVERY_READY, except_channel=recovery.way)
     _send_link(tx, recovery)
 
 

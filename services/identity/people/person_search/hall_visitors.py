@@ -28,6 +28,12 @@ _PRINCIPALS: Final = text(
     WHERE person = ANY (:agents) AND accepted_at IS NOT NULL AND ended_at IS NULL
     """
 )
+_AGENTS: Final = text(
+    """
+    SELECT agent, principal, array_remove(ARRAY[item], NULL), number FROM mandates
+    WHERE principal = ANY (:accounts) AND accepted_at IS NOT NULL AND ended_at IS NULL AND ends_at > :now
+    """
+)
 
 
 def find_card_holder(call: Call, number: object) -> CardHolder:
@@ -44,6 +50,16 @@ def get_principals(tx: Transaction, agents: list[str]) -> dict[str, list[Princip
     if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
         raise NotPermitted("get_principals")
     return _load_principals(tx, agents)
+
+
+def get_agents(tx: Transaction, accounts: list[str]) -> dict[str, list[Principal]]:
+    """Return the mandates in force that these people have given, by agent. This is for the client that notifies."""
+    if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
+        raise NotPermitted("get_agents")
+    found: dict[str, list[Principal]] = {}
+    for agent, account, items, case in tx.session.execute(_AGENTS, {"accounts": accounts, "now": tx.now}):
+        found.setdefault(agent, []).append(Principal(account=account, items=items, case=case))
+    return found
 
 
 def get_visitor_names(call: Call, subjects: list[str], search: str = "") -> VisitorNames:

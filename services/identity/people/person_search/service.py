@@ -13,4 +13,5 @@ class PersonSearchEntrypoints(IdentityBase):
     get_listed_accounts = rpc_in_transaction(listed_accounts.get_listed_accounts)
     find_card_holder = rpc_with_call(hall_visitors.find_card_holder)
     get_visitor_names = rpc_with_call(hall_visitors.get_visitor_names)
+    get_agents = rpc_in_transaction(hall_visitors.get_agents)
     get_principals = rpc_in_transaction(hall_visitors.get_principals)

@@ -11,12 +11,16 @@ from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import NotPermitted, SignInRefused
 from onehall.contracts.events import AccountClosed, AccountErased
 from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner
+from services.identity.authentication.otp.commands import announce
+from services.identity.authentication.otp.domain import ACCOUNT_CLOSED, CHANNEL_OF
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
 from services.identity.core.clients.domain import ACCESS_TOKEN_SECONDS
 from services.identity.core.identifiers import invited
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import EMAIL, PHONE
 from services.identity.core.transaction import Call, Transaction
 from services.identity.delegation.companies import members
 from services.identity.people.persons.account_erasure import erase, mark_erased
@@ -49,6 +53,7 @@ def close_account(call: Call, password: str, session: str | None = None) -> None
             lock_fresh_owner(tx, session or "")
         elif not identity_store.has_password_hash(tx.session, account.subject, password_hash or ""):
             raise SignInRefused
+        _confirm_closure(tx, account.locale)
         _close(tx)
         _publish_erasure(tx, tx.actor.subject)
 
@@ -66,6 +71,14 @@ def finish_erasures(tx: Transaction) -> bool:
 
 def _publish_erasure(tx: Transaction, subject: str) -> None:
     outbox.add(tx.session, AccountErased(str(uuid.uuid4()), subject), sequence=1, actor=SYSTEM)
+
+
+def _confirm_closure(tx: Transaction, locale: str) -> None:
+    """Send one last message. Its address is stored without the account, until it is sent."""
+    for kind in (EMAIL, PHONE):
+        if address := persons.get_confirmed(tx.session, tx.keys.vault, tx.actor.subject, kind):
+            announce(tx, address, locale, ACCOUNT_CLOSED, CHANNEL_OF[kind])
+            return
 
 
 def _close(tx: Transaction) -> None:

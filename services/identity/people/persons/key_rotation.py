@@ -12,6 +12,7 @@ from services.identity.core.identifiers.tables import identifiers, invited_ident
 from services.identity.core.identifiers.vault import Vault
 from services.identity.delegation.companies import store as companies
 from services.identity.delegation.mandate_requests import store as mandate_requests
+from services.identity.delegation.mandates import store as mandates
 
 _BATCH_SIZE = 500
 """How many rows are locked at the same time. A sign-in that needs one of them waits for some tenths of a second at
@@ -42,3 +43,4 @@ def reencrypt(database: Database, vault: Vault) -> tuple[int, int]:
 def _replace_indexes(session: Session, indexes: Mapping[bytes, bytes]) -> None:
     mandate_requests.replace_indexes(session, indexes)
     companies.replace_indexes(session, indexes)
+    mandates.replace_indexes(session, indexes)

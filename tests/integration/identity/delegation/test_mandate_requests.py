@@ -108,7 +108,7 @@ def test_a_parent_agrees_and_the_child_acts_about_this_service_alone(family):
     assert on_first_page(family, family.child) == []
 
 
-@pytest.mark.attack("mandate requests reveal an account, or flood a phone")
+@pytest.mark.attack("requests for a mandate, or offers of one, reveal an account or flood a phone")
 def test_the_response_is_the_same_whether_the_number_has_an_account(family):
     free = new_phone()
     for phone in (family.phone, free):
@@ -123,7 +123,7 @@ def test_the_response_is_the_same_whether_the_number_has_an_account(family):
     assert on_first_page(family, late) == [("asks", "Test Person")]
 
 
-@pytest.mark.attack("mandate requests reveal an account, or flood a phone")
+@pytest.mark.attack("requests for a mandate, or offers of one, reveal an account or flood a phone")
 def test_messages_to_one_number_are_rate_limited_whoever_asks(family):
     phone = new_phone()
     assert ask(family, phone) == ask(family, phone), "the same request is already waiting"
@@ -143,7 +143,7 @@ def test_requests_of_one_person_are_rate_limited(family):
         ask(family, new_phone())
 
 
-@pytest.mark.attack("mandate requests reveal an account, or flood a phone")
+@pytest.mark.attack("requests for a mandate, or offers of one, reveal an account or flood a phone")
 def test_a_person_who_declined_gets_no_further_sms(family):
     do(family, commands.end, family.parent, ask(family))
     assert do(family, queries.list_made, family.child)[0]["status"] == "declined"
@@ -216,6 +216,26 @@ def test_a_general_mandate_needs_a_clerks_confirmation(family):
     assert (received["status"], received["item"], received["number"]) == ("live", None, None)
     with pytest.raises(NotFound):
         do(family, commands.confirm, family.child, request, **counter)
+
+
+def count_agreement_notices(driver):
+    statement = text(
+        "SELECT count(*) FROM outbox WHERE routing_key LIKE 'mandate.agreed%'"
+        " AND body::json->'data'->>'account' = :account"
+    )
+    with driver.database.transaction() as session:
+        return session.scalar(statement, {"account": driver.child.subject})
+
+
+def test_the_agent_is_notified_of_each_agreement_that_they_have_not_seen(family):
+    do(family, commands.agree, family.parent, ask(family))
+    assert count_agreement_notices(family) == 1
+    general = ask(family, item=None)
+    do(family, commands.agree, family.parent, general)
+    do(family, commands.confirm, family.child, general, **at_counter(family, family.child))
+    assert count_agreement_notices(family) == 2
+    do(family, commands.confirm, family.parent, ask(family, item=None), **at_counter(family, family.parent))
+    assert count_agreement_notices(family) == 3
 
 
 def test_who_is_asked_may_agree_at_the_counter(family):

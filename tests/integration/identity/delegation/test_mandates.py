@@ -2,20 +2,25 @@
 than intended."""
 
 from datetime import timedelta
+from secrets import randbelow
 
 import pytest
-from sqlalchemy import text
+from sqlalchemy import func, select, text
 
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SignInRefused
+from services.identity.authentication.otp.store import codes
 from services.identity.core.audit_log import store as access_log
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
+from services.identity.delegation.mandate_requests.commands import ask
+from services.identity.delegation.mandate_requests.store import list_first
 from services.identity.delegation.mandates import commands, domain, queries
 from services.identity.delegation.mandates.domain import TOKEN_TYPE
 from services.identity.oauth.web_sessions.commands import save_web_session
 from services.identity.oauth.web_sessions.delegation import act_for
+from services.identity.people.account_recovery.leftover_access import list_leftovers
 from services.identity.people.persons import contacts
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.counter import record_guardian
@@ -237,8 +242,93 @@ def test_somebody_is_found_by_a_confirmed_number_only(people):
     with people.database.transaction() as session:
         persons.save(session, people.vault, people.agent.subject, Particulars(id_number=number), people.now)
     mandate = grant(people, number)
-    assert listed(people, people.agent)["received"][0]["id"] == mandate["id"]
+    assert mandate["id"] in [offer["id"] for offer in listed(people, people.agent)["received"]]
     assert number not in str(listed(people, people.principal))
+
+
+def confirm_phone(driver, account, phone):
+    with driver.database.transaction() as session:
+        persons.save(session, driver.vault, account.subject, Particulars(phone=phone), driver.now)
+
+
+def new_phone():
+    return f"+86139{randbelow(10**8):08}"
+
+
+def offers_at_home(driver, account):
+    with driver.database.transaction() as session:
+        family = list_first(session, account.subject, driver.now)["family"]
+    return [entry["id"] for entry in family if entry["kind"] == "offers"]
+
+
+def count_offer_texts(driver):
+    with driver.database.transaction() as session:
+        return session.scalar(select(func.count()).where(codes.c.purpose == "mandate-offer"))
+
+
+def offer_channels(driver, account):
+    statement = text(
+        "SELECT body::json->'data'->>'channels' FROM outbox WHERE routing_key LIKE 'mandate.offered%'"
+        " AND body::json->'data'->>'account' = :account ORDER BY id"
+    )
+    with driver.database.transaction() as session:
+        return session.scalars(statement, {"account": account.subject}).all()
+
+
+def test_an_offer_is_sent_and_on_the_home_page_but_not_sent_again_after_a_refusal(people):
+    mandate = grant(people)
+    assert offers_at_home(people, people.agent) == [mandate["id"]]
+    change(people, commands.end, people.agent, mandate)
+    assert offers_at_home(people, people.agent) == []
+    grant(people)
+    assert offer_channels(people, people.agent) == ["all", "inbox"]
+
+
+def test_an_offer_to_a_phone_without_an_account_waits_for_whoever_confirms_it(people):
+    phone, before = new_phone(), count_offer_texts(people)
+    mandate = grant(people, phone)
+    assert count_offer_texts(people) == before + 1
+    unseen = listed(people, people.principal)
+    with pytest.raises(NotFound):
+        change(people, commands.accept, people.agent, mandate)
+    people.after(days=13)
+    confirm_phone(people, people.agent, phone)
+    assert listed(people, people.principal) == unseen
+    assert offers_at_home(people, people.agent) == [mandate["id"]]
+    change(people, commands.accept, people.agent, mandate)
+    assert [(given["status"], given["name"]) for given in listed(people, people.principal)["given"]] == [
+        ("live", people.agent.name)
+    ]
+
+
+def test_a_recovery_names_an_agent_only_after_they_have_accepted(people):
+    def list_names():
+        with people.database.transaction() as session:
+            found = list_leftovers(people.tx(session), people.principal.subject, (), keeps_factors=False)
+        return [leftover["name"] for leftover in found if leftover["kind"] == "mandate"]
+
+    mandate = grant(people)
+    assert list_names() == [mandate["name"]]
+    change(people, commands.accept, people.agent, mandate)
+    assert list_names() == [people.agent.name]
+
+
+def test_an_offer_to_a_phone_expires_after_two_weeks(people):
+    phone = new_phone()
+    mandate = grant(people, phone)
+    people.after(days=15)
+    confirm_phone(people, people.agent, phone)
+    assert (listed(people, people.agent)["received"], offers_at_home(people, people.agent)) == ([], [])
+    with pytest.raises(NotFound):
+        change(people, commands.accept, people.agent, mandate)
+
+
+def test_offers_and_requests_share_the_limit_of_a_phone(people):
+    phone, before = new_phone(), count_offer_texts(people)
+    with people.database.transaction() as session:
+        ask(people.tx(session, as_person(people.agent)), phone, ITEM, "en")
+    statuses = [grant(people, phone)["status"] for _ in range(2)]
+    assert (statuses, count_offer_texts(people)) == (["offered", "offered"], before + 1)
 
 
 def test_grants_are_limited_per_day(people):

@@ -289,3 +289,14 @@ def test_that_of_an_adult_rests_and_holds_the_wards_cases(hall, outcome):
     resting, settled = hall.holds(hall.adult)
     assert resting >= hall.until
     assert settled == str(domain.local_day(hall.driver.now))
+
+
+def test_those_who_can_be_the_second_clerk_are_told(hall):
+    statement = text(
+        "DELETE FROM outbox WHERE routing_key LIKE 'work.guardianship-to-check%'"
+        " RETURNING body::json->'data'->>'account'"
+    )
+    hall.do(lambda tx: tx.session.execute(statement))
+    hall.record_adult()
+    told = hall.do(lambda tx: tx.session.scalars(statement).all())
+    assert (hall.colleague.subject in told, hall.clerk.subject in told) == (True, False)

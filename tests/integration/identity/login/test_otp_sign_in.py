@@ -19,8 +19,8 @@ from services.identity.core.rate_limits.device_cookies import KNOWN_DEVICES, rem
 from services.identity.core.rate_limits.domain import KNOWLEDGE, SIGN_IN_CODE
 from services.identity.login import two_factor
 from services.identity.login.by_otp import MAX_CODES_PER_DAY
+from services.identity.people.account_recovery import ownership_proof, waiting_period
 from services.identity.people.account_recovery import store as recovery_store
-from services.identity.people.account_recovery import waiting_period
 from tests.support.checks.sql_counter import counting
 from tests.support.identity.account_takeover import while_refused
 from tests.support.identity.citizens import Citizen, new_phone
@@ -58,6 +58,17 @@ def test_the_code_is_sent_for_any_identifier_in_the_language_of_the_page(phone):
         phone.driver.after(minutes=1)
         message = phone.read(phone.begin(name))
         assert (message["kind"], message["address"], message["locale"]) == ("sms", phone.citizen.own.phone, "en")
+
+
+def test_a_code_for_a_recovery_does_not_hold_back_one_for_signing_in(phone):
+    with phone.driver.database.transaction() as session:
+        ownership_proof.begin(phone.driver.tx(session), phone.citizen.own.phone, "sms", "en", None)
+    assert phone.read(phone.begin())["address"] == phone.citizen.own.phone
+
+
+def test_a_used_code_does_not_hold_back_the_next_one(phone):
+    phone.proved()
+    assert phone.read(phone.begin())["address"] == phone.citizen.own.phone
 
 
 @pytest.mark.attack("the next owner of a phone number signs in with a code")

@@ -100,12 +100,65 @@ def test_proving_one_address_waits_a_day_and_notifies_all_addresses(owner):
     owner.driver.after(minutes=1)
     assert owner.run_due() >= 1
     ready, link = owner.security_notices()[1:]
-    assert (ready["change"], ready["addresses"]) == ("recovery-ready", {"mail": owner.mail, "sms": owner.phone})
+    assert (ready["change"], ready["ways"]) == ("recovery-ready", "sms"), "no address gets two look-alike codes"
     assert (link["change"], link["addresses"]) == ("recovery-link", {"mail": owner.mail}), (
         "the link goes to that address alone"
     )
     owner.finish(link["code"])
     assert owner.signs_in(NEW)
+
+
+def remove_address(owner: Owner, kind: str) -> None:
+    with owner.driver.database.transaction() as session:
+        session.execute(identifiers.delete().filter_by(subject=owner.subject, kind=kind))
+
+
+def test_the_only_phone_gets_one_code_when_the_wait_ends(owner):
+    remove_address(owner, "email")
+    owner.wait(owner.begun("sms"))
+    owner.driver.after(hours=24)
+    owner.run_due()
+    sent = [(each["change"], each["ways"]) for each in owner.security_notices()[1:]]
+    assert sent == [("recovery-ready", "-"), ("recovery-link", "sms")]
+
+
+@pytest.mark.parametrize(
+    ("has_email", "app_age", "hours"),
+    [(False, None, 24), (True, None, 0), (False, 0, 72), (True, 0, 0), (True, 8, 24)],
+)
+def test_not_me_names_the_wait_that_follows_before_the_press(owner, has_email, app_age, hours):
+    if not has_email:
+        remove_address(owner, "email")
+    if app_age is not None:
+        owner.add_totp()
+        owner.driver.after(days=app_age)
+    owner.notify_change("new-device")
+    before = dispute_change.get_notice(owner.driver.as_call(), owner.code_of("new-device"))
+    assert (before["wait_seconds"], before["way_back"]) == (hours * 3600, "codes")
+    assert owner.refuse("new-device") == before
+    secret = owner.begun("sms")
+    shown = owner.further(secret, "mail", sent_to_mail(owner, secret)) if has_email else attempts_shown(owner, secret)
+    assert shown["wait_seconds"] == hours * 3600
+
+
+def test_not_me_sends_staff_to_an_operator(owner):
+    with owner.driver.database.transaction() as session:
+        session.execute(text("UPDATE accounts SET roles = '{auditor}' WHERE subject = :it"), {"it": owner.subject})
+    owner.notify_change("new-device")
+    assert owner.refuse("new-device")["way_back"] == "operator"
+
+
+def test_not_me_sends_people_without_an_address_to_a_counter(owner):
+    remove_address(owner, "email")
+    remove_address(owner, "phone")
+    owner.notify_change("new-device")
+    assert owner.refuse("new-device")["way_back"] == "counter"
+
+
+def test_a_recovery_code_does_not_hold_back_one_to_the_other_address(owner):
+    owner.begin(channel="mail")
+    secret = owner.begin(channel="sms")
+    assert owner.prove(secret, owner.code("sms"))["way"] == "sms"
 
 
 @pytest.mark.parametrize("identifier_kind", ["username", "mail", "phone", "number"])

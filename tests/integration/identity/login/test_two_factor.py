@@ -292,6 +292,24 @@ def test_an_offer_for_another_account_or_an_old_one_sets_nothing_up(signed_in):
             enrolment.finish_totp(d.tx(transaction), d.session, offer["sealed"], code.at(d.now))
 
 
+def test_an_offer_is_repeated_to_its_account_until_it_expires(signed_in):
+    d = signed_in
+
+    def offer(earlier=None):
+        d.sign_in(d.account)
+        with d.database.transaction() as transaction:
+            return enrolment.begin_totp(d.tx(transaction), d.session, earlier)
+
+    first = offer()
+    assert offer(first["sealed"]) == first
+    assert offer("not an offer")["secret"] != first["secret"]
+    d.after(minutes=16)
+    second = offer(first["sealed"])
+    assert second["secret"] != first["secret"]
+    d.account = d.register()
+    assert offer(second["sealed"])["secret"] != second["secret"]
+
+
 def test_a_session_older_than_the_second_factor_cannot_change_factors(owner):
     with pytest.raises(SignInTooOld):
         owner.call(enrolment.begin_totp)

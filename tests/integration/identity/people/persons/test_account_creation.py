@@ -51,6 +51,7 @@ from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.counter import give_code
 from tests.support.identity.oauth_driver import PASSWORD, race
 from tests.support.identity.registry_check import check_registry
+from tests.support.servers.old_schemas import migrate_again
 
 SENDER = Actor("notify", "notify", scopes=("codes",))
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
@@ -804,6 +805,16 @@ def test_an_erasure_is_published_at_once_and_again_after_the_last_token(driver):
     assert count_erasures(driver, account) == 1
     driver.after(minutes=61)
     assert [count_erasures(driver, account) for _ in range(2)] == [2, 2]
+
+
+def test_the_upgrade_announces_closed_accounts_again_so_that_clerks_can_hand_out_their_answers(driver):
+    account = driver.register()
+    account_closure.close_account(driver.as_call(actor_of(account)), PASSWORD)
+    driver.after(minutes=61)
+    before = count_erasures(driver, account)
+    with driver.database.transaction() as session:
+        migrate_again(session, "identity", "announce_closed_accounts")
+    assert [count_erasures(driver, account) for _ in range(2)] == [before + 1] * 2
 
 
 def test_an_account_that_release_0_5_has_closed_is_erased_afterwards(driver, monkeypatch):
