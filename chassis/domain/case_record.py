@@ -402,7 +402,7 @@ class EndedCase(TypedDict):
     item: str
     item_name: Texts
     outcome: str
-    """`approved`, `refused`, `not_accepted`, `withdrawn` or `lapsed`"""
+    """the `outcome` of the case, such as `approved`, `refused` or `revoked`"""
     ended_at: Annotated[str, datetime]
     retention: Retention | None
     """in years; null if the service states none"""

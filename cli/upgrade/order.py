@@ -13,6 +13,7 @@ from cli.upgrade.encrypt_texts import EncryptTexts
 from cli.upgrade.guardianships import ReviewGuardianships
 from cli.upgrade.issuer_names import NameIssuers
 from cli.upgrade.outdated_evidence import RecheckEvidence
+from cli.upgrade.paper_routes import RoutePapers
 from cli.upgrade.result_numbers import IndexResults
 
 # Those that encrypt come first, because the others use the services' code, which reads only encrypted rows.
@@ -27,5 +28,6 @@ CONVERSIONS: Final[list[type[Conversion]]] = [
     RecountDeadlines,
     NameIssuers,
     IndexResults,
+    RoutePapers,
     ReviewGuardianships,
 ]

@@ -5,11 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Final, Literal
 
-Collection = Literal["unannounced", "ready", "none", "payment", "answer", "receipt"]
+Collection = Literal["unannounced", "to-send", "ready", "post", "none", "payment", "answer", "receipt"]
 
 UNANNOUNCED: Final = "unannounced"
 """There may be a paper, but the office has not said that it is ready."""
+TO_SEND: Final = "to-send"
+"""The paper has to travel to the hall where the case was filed. Its arrival makes it `READY`."""
 READY: Final = "ready"
+POST: Final = "post"
+"""The applicant has chosen to get the paper by post."""
 NONE: Final = "none"
 PAYMENT: Final = "payment"
 ANSWER: Final = "answer"
@@ -20,11 +24,15 @@ COLLECTION_BY_EFFECT: Final[Mapping[str | None, Collection]] = {"answers": ANSWE
 OUTCOMES: Final[Mapping[str | None, str]] = {ANSWER: "answered", RECEIPT: "acknowledged"}
 """What people read in place of "approved"."""
 WITHOUT_PAPER: Final = (NONE, PAYMENT, ANSWER, RECEIPT)
-NOTHING_TO_COLLECT: Final = (UNANNOUNCED, *WITHOUT_PAPER)
+TO_DISPATCH: Final = (TO_SEND, POST)
+"""The office has promised to send a paper, so a download does not deliver the result."""
+NOTHING_TO_COLLECT: Final = (UNANNOUNCED, *TO_DISPATCH, *WITHOUT_PAPER)
 
 
 def list_ways(collection: Collection | None, offered: Sequence[str]) -> list[str]:
     """Return the ways to get the result that the applicant may be told of now."""
     if collection is None:
         return list(offered)
+    if collection == POST:
+        return ["post"]
     return ["counter"] if collection == READY else ["download"]

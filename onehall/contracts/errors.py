@@ -33,6 +33,7 @@ class NotFound(ServiceError):
     (`case`, `item`, ...), its name.
 
     If a `draft` was filed, two more args say what it has become: `case` or `joint case`, and the number.
+    They also say that what was asked for as a `case` is a `joint case`.
     """
 
 
@@ -75,6 +76,12 @@ PERSONS_ONLY = "persons-only"
 
 DEREGISTERED = "deregistered"
 """An argument of `NotPermitted`: the company is deregistered, so it cannot apply."""
+
+ONLY_RESULT = "only-result"
+"""The third argument of `NotFound` for a case: the caller holds its certificate, and may open only that."""
+
+OUTSIDE_MANDATE = "mandate"
+"""An argument of `NotPermitted`, followed by the item: the agent needs a mandate that covers it."""
 
 VERIFIED_IDENTITY = "verified-identity"
 """An argument of `NotPermitted`: the item demands a verified identity, and the person who files has none."""

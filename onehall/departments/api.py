@@ -501,7 +501,8 @@ class NewForWhom(TypedDict):
     """the other person, if the form's name and ID number are not theirs: somebody who has died, a child without
     an ID number, or an employee where the form asks for the handler"""
     account: NotRequired[NewNamedAccount | None]
-    """only for a service that may pay, and whose form asks for no account"""
+    """only for a service that may pay, and whose form asks for no account. The benefits of the ready-made forms
+    require it"""
 
 
 class IdentityDocument(TypedDict):
@@ -564,6 +565,22 @@ class Task(TypedDict):
     """the last day, if the task has one"""
 
 
+class CaseOffice(TypedDict):
+    """A department in one region."""
+
+    department: str
+    region: str
+    name: LanguageText
+    """its full name. It says the region if that is not the item's own, because every district has a 民政局"""
+
+
+class CaseOffices(TypedDict):
+    competent: CaseOffice
+    """the office that decides the case"""
+    helping: CaseOffice | None
+    """another office that does the present step"""
+
+
 class Due(TypedDict):
     """The time limit of a case. `on` is the last day of the promised limit, and `statutory_on` that of the
     statutory one. `days_left` is only set while the time limit is paused (`stopped`)."""
@@ -576,6 +593,8 @@ class Due(TypedDict):
     """true while the public holidays of that year are not published"""
     is_extended: NotRequired[bool | None]
     """true once a supervisor has extended the limit (`extend_limit`)"""
+    extended_to: NotRequired[str | None]
+    """the new last day, if the extension came after the promised limit had passed, so that `on` has not moved"""
     answer_on: NotRequired[str | None]
     """where applicants read it: the last working day within the promised limit"""
 
@@ -613,6 +632,25 @@ class StillMissing(TypedDict):
     """the name of the document or field"""
     text: str | None
     """what staff have written about it"""
+
+
+class CollectionPlace(TypedDict):
+    """A hall, or the deciding office if it has none. What the city's directory lacks is null."""
+
+    hall: str | None
+    """the code of the hall"""
+    name: LanguageText
+    address: LanguageText | None
+    hours: LanguageText | None
+    phone: str | None
+
+
+class ResultPaper(TypedDict):
+    state: Literal["unannounced", "to-send", "under-way", "ready", "to-post", "collected", "posted"]
+    """`unannounced`: there may be a paper, and the office will say when it is ready. `to-send` and `under-way`:
+    it has yet to arrive at the hall where the case was filed. `to-post`: the office has yet to post it"""
+    place: CollectionPlace | None
+    """where it is collected, while it is `to-send`, `under-way` or `ready`"""
 
 
 class NamedPerson(TypedDict):
@@ -660,6 +698,23 @@ class Repeat(TypedDict):
         | None
     )
     decision: Literal["approved", "refused"] | None
+    outcome: NotRequired[
+        Literal[
+            "approved",
+            "answered",
+            "acknowledged",
+            "refused",
+            "not_accepted",
+            "withdrawn",
+            "lapsed",
+            "revoked",
+            "cancelled",
+            "replaced",
+            "expired",
+            "renewing",
+        ]
+        | None
+    ]
     was_approved: NotRequired[bool | None]
     """whether it was ever approved, also before a reopening"""
     submitted_at: str | None
@@ -749,6 +804,26 @@ class Case(TypedDict):
         "closed",
     ]
     decision: Literal["approved", "refused"] | None
+    outcome: NotRequired[
+        Literal[
+            "approved",
+            "answered",
+            "acknowledged",
+            "refused",
+            "not_accepted",
+            "withdrawn",
+            "lapsed",
+            "revoked",
+            "cancelled",
+            "replaced",
+            "expired",
+            "renewing",
+        ]
+        | None
+    ]
+    """how it has ended, and whether its approval still counts; absent while it is open. `decision` stays
+    `approved` when the result is `revoked`, `cancelled` at its holder's request, `replaced` by that of
+    another case, `expired`, or past its last day while an application about it is open (`renewing`)"""
     channel: Literal["hall", "web", "app", "kiosk"]
     submitted_at: str
     updated_at: str
@@ -766,6 +841,8 @@ class Case(TypedDict):
     """the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"""
     handled_by: str | None
     """the department that handles it now"""
+    offices: NotRequired[CaseOffices | None]
+    """in the responses to `GET /cases/{number}` and `transfer`: who has the case, with their names"""
     answer_by: str | None
     """the last day on which the applicant can answer"""
     delivered_by: str | None
@@ -777,7 +854,8 @@ class Case(TypedDict):
     have none"""
     collection: NotRequired[str | None]
     """of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or `payment`
-    if there is no paper. An enquiry has `answer`, and a report `receipt`. Without it, the result is ready at
+    if there is no paper. An enquiry has `answer`, and a report `receipt`. It is `to-send` until the paper has
+    arrived at `filed_hall`, and `post` if the applicant has chosen that. Without it, the result is ready at
     the approval"""
     due: Due
     filed_hall: str | None
@@ -816,6 +894,8 @@ class Case(TypedDict):
     missing: NotRequired[list[StillMissing] | None]
     """for partners, in lists: what must still be handed in"""
     form: NotRequired[dict[str, Any] | None]
+    result_paper: NotRequired[ResultPaper | None]
+    """in the response to `GET /cases/{number}`, if an approval has a paper: where that is"""
     withheld: NotRequired[list[str] | None]
     """after a sign-in with WeChat: the answers that are left out of `form`. A correction keeps them"""
     for_whom: NotRequired[ForWhom | None]

@@ -122,6 +122,7 @@ TABLES: Final[Tables] = {
     ),
     "account_differences": _of_case(_DERIVED),
     "case_addresses": _of_case("cases.items.contact"),
+    "closed_account_cases": _of_case(_DERIVED, mentions="account"),
     "case_filers": _of_case("cases.items.filed_as"),
     "case_forms": PartOf("key", "cases.number", export="cases.items.form"),
     "case_form_versions": _of_case("cases.items.answer_changes"),

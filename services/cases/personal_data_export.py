@@ -161,7 +161,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
         answers = form_loader.read_or_none(tx.ciphers.forms, stored[case.number].form)
         filer = filers.get(case.joint or case.number)
         return {
-            **case_view(case, tx.catalogue),
+            **case_view(tx, case),
             "form": answers,
             "for_whom": describe_record(for_whom),
             "answer_changes": changes[case.number],

@@ -41,6 +41,7 @@ LEFT_OUT = {
     "derived from what is packed": ("case_holders counted_answers document_outcomes findings result_documents"),
     "work in progress": "case_file_changes case_reservations evidence_to_recheck registry_questions result_entries",
     "expires within an hour; the access log has the lookup": "looked_up_cases",
+    "only says who may collect an answer": "closed_account_cases",
     "about other cases": "results_to_review joint_cases joint_parts joint_declarations",
     "also about unused evidence; used evidence has the time of its consent": "evidence_consents",
     "only for notifications and the progress page": "case_addresses progress_access",

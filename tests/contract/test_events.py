@@ -56,6 +56,7 @@ EXAMPLE = {
     "address_kind": "sms",
     "change": "totp-added",
     "alert": "8c1f0d6be2a94c3f9a7d5e4b3c2a1f00",
+    "channels": "all",
     "ways": "mail sms",
     "language": "zh-Hant",
     "until": "2026-12-08",

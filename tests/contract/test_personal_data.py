@@ -22,8 +22,6 @@ NO_ACCOUNTS = {
     "cases.companies.account": "the company's own",
     "cases.counted_answers.made_by": "the id of a key",
     "cases.document_links.holder": "a kind of party",
-    "notify.deliveries.on_behalf_of": "a company",
-    "notify.messages.on_behalf_of": "a company",
     "rating.encounter_ratings.served_by": "a window of a hall",
     "rating.ratings.served_by": "a window of a hall",
 }

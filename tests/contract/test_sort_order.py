@@ -24,7 +24,6 @@ OTHER_KEYS = {
     "chassis/relay/replay_store.py": {"1"},
     "cli/doctor/hardening.py": {"1"},
     "services/notify/bulletins/public_search.py": {"1"},
-    "services/cases/documents/applicant_identity/closed_accounts.py": {"filing"},
     "services/cases/documents/results/succession_store.py": {"paper"},
     "services/cases/reports/findings/totals.py": {"responsible"},
     "services/cases/reports/statistics/evidence.py": {"paper"},

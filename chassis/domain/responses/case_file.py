@@ -12,8 +12,10 @@ from chassis.domain.responses.held_licences import HeldLicenceList
 from chassis.domain.responses.licences import CaseLicence
 from chassis.domain.responses.notices import NoticeSummary
 from chassis.domain.responses.offers import CaseOffer
+from chassis.domain.responses.offices import CaseOffices
 from chassis.domain.responses.renewals import CaseRenewal
 from chassis.domain.responses.result_drafts import ResultDraft, TypedEntries
+from chassis.domain.responses.result_paper import CollectionPlace, ResultPaper
 from chassis.domain.responses.second_attempts import BegunFrom
 from onehall.contracts.identity_verification import FiledBy, Party
 
@@ -145,6 +147,10 @@ class CaseFile(StaffFields):
     joint: dict[str, Any] | None
     crossing: dict[str, Any] | None
     contacts: dict[str, Any]
+    offices: CaseOffices
+    result_paper: NotRequired[ResultPaper]
+    counter: NotRequired[CollectionPlace]
+    """where the applicant can get an answer that is withheld online"""
     evidence: list[dict[str, Any]]
     steps: NotRequired[StepsView]
     questions: NotRequired[QuestionThread]
@@ -165,6 +171,8 @@ class CaseFile(StaffFields):
     outstanding: NotRequired[list[str]]
     again: NotRequired[list[dict[str, Any]]]
     unseen: NotRequired[list[str]]
+    unobtained: NotRequired[list[str]]
+    """For staff: the required documents that a department or register has not given."""
     waivers: dict[str, str]
     """The name of the way in which each document is waived."""
     to_bring: NotRequired[list[str]]

@@ -6,6 +6,8 @@ from typing import Annotated, Any, Literal, NotRequired, TypedDict
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses.bookings import OwnBooking
 from chassis.domain.responses.for_whom import ForWhomView
+from chassis.domain.responses.offices import CaseOffices, Office
+from chassis.domain.responses.result_paper import ResultPaper
 from chassis.domain.responses.tasks import CompanyTasks, Task
 from onehall.contracts.actors import CHANNELS
 from onehall.contracts.identity_verification import FiledBy, Party
@@ -22,6 +24,21 @@ CaseStatus = Literal[
     "closed",
 ]
 Decision = Literal["approved", "refused"]
+Outcome = Literal[
+    "approved",
+    "answered",
+    "acknowledged",
+    "refused",
+    "not_accepted",
+    "withdrawn",
+    "lapsed",
+    "revoked",
+    "cancelled",
+    "replaced",
+    "expired",
+    "renewing",
+]
+"""The values of `chassis.domain.case_outcome.CaseOutcome`."""
 Channel = Literal[CHANNELS]  # type: ignore[valid-type]
 
 
@@ -36,6 +53,8 @@ class DueView(TypedDict):
     """true while the public holidays of that year are not published"""
     is_extended: NotRequired[bool]
     """true once a supervisor has extended the limit (`extend_limit`)"""
+    extended_to: NotRequired[Annotated[str, date]]
+    """the new last day, if the extension came after the promised limit had passed, so that `on` has not moved"""
     answer_on: NotRequired[Annotated[str, date] | None]
     """where applicants read it: the last working day within the promised limit"""
 
@@ -51,6 +70,10 @@ class CaseView(TypedDict):
     kind: str
     status: Annotated[str, CaseStatus]
     decision: Annotated[str, Decision] | None
+    outcome: NotRequired[Annotated[str, Outcome]]
+    """how it has ended, and whether its approval still counts; absent while it is open. `decision` stays `approved`
+    when the result is `revoked`, `cancelled` at its holder's request, `replaced` by that of another case, `expired`,
+    or past its last day while an application about it is open (`renewing`)"""
     channel: Annotated[str, Channel]
     submitted_at: Annotated[str, datetime]
     updated_at: Annotated[str, datetime]
@@ -68,6 +91,8 @@ class CaseView(TypedDict):
     """the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"""
     handled_by: Annotated[str, str | None]
     """the department that handles it now"""
+    offices: NotRequired[CaseOffices]
+    """in the responses to `GET /cases/{number}` and `transfer`: who has the case, with their names"""
     answer_by: Annotated[str, date] | None
     """the last day on which the applicant can answer"""
     delivered_by: str | None
@@ -78,7 +103,8 @@ class CaseView(TypedDict):
     payment, such as `granted-before:NUMBER` or `person-missing`. Check them before you pay. New approvals have none"""
     collection: NotRequired[str]
     """of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or `payment` if there
-    is no paper. An enquiry has `answer`, and a report `receipt`. Without it, the result is ready at the approval"""
+    is no paper. An enquiry has `answer`, and a report `receipt`. It is `to-send` until the paper has arrived at
+    `filed_hall`, and `post` if the applicant has chosen that. Without it, the result is ready at the approval"""
     due: DueView
     filed_hall: str | None
     """the hall where it was filed, if that is in another region"""
@@ -116,6 +142,8 @@ class CaseDetail(CaseView):
     """A case with its form: the response of `get_case`."""
 
     form: dict[str, Any]
+    result_paper: NotRequired[ResultPaper]
+    """in the response to `GET /cases/{number}`, if an approval has a paper: where that is"""
     withheld: NotRequired[list[str]]
     """after a sign-in with WeChat: the answers that are left out of `form`. A correction keeps them"""
     for_whom: NotRequired[ForWhomView]
@@ -161,13 +189,15 @@ class CaseRow(CaseView):
     result: NotRequired[dict[str, Any] | None]
     # the worklists of the department's own cases
     applicant_label: NotRequired[str | None]
-    # the worklist of open cases
+    # the worklist of open cases, and the applicant's cases under way
     lacking: NotRequired[int]
+    # the worklist of open cases
     working_days_left: NotRequired[int | None]
     needs_call: NotRequired[bool]
     has_new_correction: NotRequired[bool]
     licence_ends_on: NotRequired[str]
     referral_reasons: NotRequired[list[str]]
+    helping_office: NotRequired[Office | None]
 
 
 class CaseList(TypedDict):
@@ -209,6 +239,14 @@ class Overview(TypedDict):
     """Whether any department has a running list. It says nothing about the reader."""
     bookings: NotRequired[list[OwnBooking]]
     companies: NotRequired[CompanyTasks]
+    family: NotRequired[list[dict[str, Any]]]
+
+
+class HeldCertificate(TypedDict):
+    case: str
+    number: str
+    name: dict[str, str]
+    valid_until: str | None
 
 
 class CasesByState(TypedDict):
@@ -219,6 +257,8 @@ class CasesByState(TypedDict):
     done: FirstCases
     has_more_ready: NotRequired[bool]
     companies: NotRequired[CompanyTasks]
+    certificates: NotRequired[list[HeldCertificate]]
+    family: NotRequired[list[dict[str, Any]]]
 
 
 class HistoryEntry(TypedDict):
@@ -242,8 +282,10 @@ class HistoryEntry(TypedDict):
     """for staff: the department's own system, if the colleague did this there"""
     agent: NotRequired[str]
     is_undone: NotRequired[bool]
-    office: NotRequired[str]
-    """the department of the officer, if that is certain"""
+    office: NotRequired[Office]
+    """the office of the officer, if that is certain. After a handover, it is the office that has got the case"""
+    giver: NotRequired[Office]
+    """the office that has handed the case over"""
 
 
 class History(TypedDict):

@@ -35,6 +35,7 @@ class ForWhomQuestion(TypedDict):
 
     choices: list[str]
     has_account: bool
+    requires_account: NotRequired[bool]
     outdated: NotRequired[dict[str, list[str]]]
     """In a correction: for each other choice, the fields whose filed answers are about the wrong person then."""
 

@@ -13,7 +13,16 @@ PERSON_MISSING: Final = "person-missing"
 """Stands among unconfirmed warnings if a service concerns somebody else, and the approval names nobody."""
 
 RowKind = Literal[
-    "new", "correction", "replaced", "revoked", "offer", "change", "no-amount", "unreadable", "unconfirmed"
+    "new",
+    "correction",
+    "transferred",
+    "replaced",
+    "revoked",
+    "offer",
+    "change",
+    "no-amount",
+    "unreadable",
+    "unconfirmed",
 ]
 """Only `new` can be paid without a check."""
 

@@ -22,6 +22,8 @@ class LicenceChoice(TypedDict):
     """what tells it from the others"""
     issued_on: Annotated[str, date]
     valid_until: Annotated[str, date] | None
+    renewable_from: Annotated[str, date] | None
+    """the day on which its renewal period opens. Tell the applicant if they renew it earlier"""
 
 
 class LicenceChoices(TypedDict):

@@ -39,3 +39,7 @@ class Disputable(TypedDict):
     fields: list[DisputedField]
     is_restricted: bool
     """whether only a session that may read records sees it"""
+    source_department: str | None
+    """the department that has the source's work today. None if the source is an organisation"""
+    front_office: str | None
+    """the department that the operator has set as the front office, or its successor"""

@@ -40,7 +40,8 @@ class QueuedTicket(TypedDict):
     number: str
     state: str
     priority: bool
-    is_booked: bool
+    starts_at: str | None
+    was_called_early: bool
     calls: int
 
 
@@ -61,7 +62,7 @@ class VisitStart(TypedDict):
 
 class QueueView(TypedDict):
     """What a clerk sees. `waiting` counts by line, `upcoming` are the first in calling order, and `missed` may still
-    return."""
+    return. `deferred` have missed an early call, and wait for their booked time."""
 
     counter: int | None
     lines: list[str]
@@ -69,6 +70,7 @@ class QueueView(TypedDict):
     waiting: dict[str, int]
     upcoming: list[QueuedTicket]
     missed: list[QueuedTicket]
+    deferred: list[QueuedTicket]
     state: str
     booking: CalledBooking | None
 

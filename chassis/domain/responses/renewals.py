@@ -12,6 +12,11 @@ class RenewalDeadline(TypedDict):
     is_past_renew_by: bool
 
 
+class DraftRenewal(RenewalDeadline):
+    too_early_until: Annotated[str, date] | None
+    """The day on which the renewal period opens, if that is still to come."""
+
+
 class RenewalState(TypedDict):
     is_renewal_pending: bool
     is_deemed_renewed: bool

@@ -66,6 +66,8 @@ class PublishedBatch(TypedDict):
     good_rate: float
     bounds: dict[str, str]
     """Has `good_rate` if that is only a limit, with `at_least` or `at_most`."""
+    upper_bounds: dict[str, float]
+    """Has the end of its range, if it is one."""
 
 
 class PublishedPlace(TypedDict):

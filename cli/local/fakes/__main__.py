@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import argparse
 import asyncio
+import os
 from http.server import HTTPServer
 from pathlib import Path
 from threading import Thread
@@ -44,7 +45,8 @@ async def serve(given: argparse.Namespace) -> None:
         port, folder, receipts = given.sms
         site = receipts.removesuffix(sms_provider.RECEIPTS_PATH)
         # on the demo's tour, one person gets the messages of several days within a minute
-        pause = 0 if given.messages else sms_provider.SAME_NUMBER_SECONDS
+        usual_pause = 0 if given.messages else sms_provider.SAME_NUMBER_SECONDS
+        pause = float(os.environ.get(sms_provider.PAUSE_VARIABLE, usual_pause))
         report = Receipts(receipts).post_later
         provider = sms_provider.Provider(Path(folder), site=site, same_number_seconds=pause, report=report)
         _serve_in_a_thread(sms_provider.make_server(HOST, int(port), provider))

@@ -29,13 +29,16 @@ SECRET_ID = demo_mode.SMS_ACCOUNT
 SECRET_KEY = "onehall-demo-sms"  # noqa: S105 (known to all, and good here only)
 APP_ID = "1400000000"
 SIGN_NAME = "一网通办"
+_NOT_ME_HANS = "如非本人操作，请打开 {site}/not-me ，依次输入 {1} 和 {2} 和 {3}。"
+_NOT_ME_HANT = "如非本人操作，請開啟 {site}/not-me ，依次輸入 {1} 和 {2} 和 {3}。"
+_NOT_ME_EN = "Not you? Open {site}/not-me, enter {1} then {2} then {3}."
 TEMPLATES = {
     "1000001": "您的验证码是{1}，{2}分钟内有效。请勿告诉任何人。",
     "1000002": "您的驗證碼是{1}，{2}分鐘內有效。切勿告訴任何人。",
     "1000003": "Your code is {1}, good for {2} minutes. Tell it to nobody.",
-    "1000004": "您账号的登录方式有变动，如非本人操作，请打开 {site}/not-me ，依次输入 {1} 和 {2} 和 {3}。",
-    "1000005": "您帳號的登入方式有變動，如非本人操作，請開啟 {site}/not-me ，依次輸入 {1} 和 {2} 和 {3}。",
-    "1000006": "How you sign in has changed, see your inbox. Not you? Open {site}/not-me, enter {1} then {2} then {3}.",
+    "1000004": f"您的账号有一条安全提醒，详情见站内消息。{_NOT_ME_HANS}",
+    "1000005": f"您的帳號有一則安全提醒，詳情見站內消息。{_NOT_ME_HANT}",
+    "1000006": f"There is a security notice in your inbox. {_NOT_ME_EN}",
     "1000007": "您现在可以设置新密码：请打开 {site}/recover/link ，依次输入 {1} 和 {2} 和 {3}。切勿告诉任何人。",
     "1000008": "您現在可以設定新密碼：請開啟 {site}/recover/link ，依次輸入 {1} 和 {2} 和 {3}。切勿告訴任何人。",
     "1000009": "You can set a new password: open {site}/recover/link, enter {1} then {2} then {3}. Tell it to nobody.",
@@ -89,6 +92,24 @@ TEMPLATES = {
     "1000052": "您或您监护的人的监护人登记有变动。请登录本站查看，或带身份证到大厅窗口核实。",
     "1000053": "您或您監護的人的監護人登記有變動。請登入本站查看，或帶身份證到大廳窗口核實。",
     "1000054": "The record of a guardian has changed, for you or somebody in your care. Sign in, or ask at a counter.",
+    "1000070": "有人想请您代办事项。请在十四天内用本号码登录或注册本站后查看。不认识的人，请不要接受。",
+    "1000071": "有人想請您代辦事項。請在十四天內用本號碼登入或註冊本站後查看。不認識的人，請不要接受。",
+    "1000072": "Somebody wants you to act for them. Sign in or register with this number within 14 days.",
+    "1000073": "您的账号已注销，已有的证照仍然有效。如需找回证照，或非本人操作，请带身份证到政务大厅。",
+    "1000074": "您的帳號已註銷，已有的證照仍然有效。如需找回證照，或非本人操作，請帶身份證到政務大廳。",
+    "1000075": "Your account is closed. Certificates stay valid. To get them back, take your ID to a hall.",
+    "1000055": f"有人登录了您的账号。{_NOT_ME_HANS}",
+    "1000056": f"有人登入了您的帳號。{_NOT_ME_HANT}",
+    "1000057": f"Somebody signed in to your account. {_NOT_ME_EN}",
+    "1000058": f"您的账号授权了他人为您代办。{_NOT_ME_HANS}",
+    "1000059": f"您的帳號授權了他人為您代辦。{_NOT_ME_HANT}",
+    "1000060": f"Your account allowed somebody to act for you. {_NOT_ME_EN}",
+    "1000061": f"您账号的密码、登录方式或联系方式有变动。{_NOT_ME_HANS}",
+    "1000062": f"您帳號的密碼、登入方式或聯絡方式有變動。{_NOT_ME_HANT}",
+    "1000063": f"Your password, sign-in methods or contact details changed. {_NOT_ME_EN}",
+    "1000064": f"有人正在找回您的账号。{_NOT_ME_HANS}",
+    "1000065": f"有人正在找回您的帳號。{_NOT_ME_HANT}",
+    "1000066": f"Somebody is recovering your account. {_NOT_ME_EN}",
 }
 FOR_CODES = ("1000001", "1000002", "1000003")
 ABROAD = {f"2{template[1:]}": text for template, text in TEMPLATES.items()}
@@ -106,6 +127,10 @@ SETTINGS = {
     "ONEHALL_SMS_CALLBACK_SECRET": CALLBACK_SECRET,
     "ONEHALL_SMS_TEMPLATES": "zh-Hans=1000001,zh-Hant=1000002,en=1000003",
     "ONEHALL_SMS_NOTICE_TEMPLATES": "zh-Hans=1000004,zh-Hant=1000005,en=1000006",
+    "ONEHALL_SMS_NOTICE_SIGN_IN_TEMPLATES": "zh-Hans=1000055,zh-Hant=1000056,en=1000057",
+    "ONEHALL_SMS_NOTICE_MANDATE_TEMPLATES": "zh-Hans=1000058,zh-Hant=1000059,en=1000060",
+    "ONEHALL_SMS_NOTICE_CREDENTIALS_TEMPLATES": "zh-Hans=1000061,zh-Hant=1000062,en=1000063",
+    "ONEHALL_SMS_NOTICE_RECOVERY_TEMPLATES": "zh-Hans=1000064,zh-Hant=1000065,en=1000066",
     "ONEHALL_SMS_RECOVERY_TEMPLATES": "zh-Hans=1000007,zh-Hant=1000008,en=1000009",
     "ONEHALL_SMS_TAKEN_TEMPLATES": "zh-Hans=1000010,zh-Hant=1000011,en=1000012",
     "ONEHALL_SMS_REQUEST_TEMPLATES": "zh-Hans=1000016,zh-Hant=1000017,en=1000018",
@@ -114,6 +139,8 @@ SETTINGS = {
     "ONEHALL_SMS_OFFER_TEMPLATES": "zh-Hans=1000022,zh-Hant=1000023,en=1000024",
     "ONEHALL_SMS_COMPANY_TEMPLATES": "zh-Hans=1000025,zh-Hant=1000026,en=1000027",
     "ONEHALL_SMS_RECORD_TEMPLATES": "zh-Hans=1000046,zh-Hant=1000047,en=1000048",
+    "ONEHALL_SMS_MANDATE_OFFER_TEMPLATES": "zh-Hans=1000070,zh-Hant=1000071,en=1000072",
+    "ONEHALL_SMS_CLOSED_TEMPLATES": "zh-Hans=1000073,zh-Hant=1000074,en=1000075",
     "ONEHALL_SMS_GUARDIAN_TEMPLATES": "zh-Hans=1000052,zh-Hant=1000053,en=1000054",
     "ONEHALL_SMS_REPLY_TEMPLATES": "zh-Hans=1000049,zh-Hant=1000050,en=1000051",
     "ONEHALL_SMS_RECEIVED_TEMPLATES": "zh-Hans=1000028,zh-Hant=1000029,en=1000030",
@@ -132,12 +159,16 @@ SETTINGS = {
     "ONEHALL_SMS_ABROAD_OFFER_TEMPLATES": "zh-Hans=2000022,zh-Hant=2000023,en=2000024",
     "ONEHALL_SMS_ABROAD_COMPANY_TEMPLATES": "zh-Hans=2000025,zh-Hant=2000026,en=2000027",
     "ONEHALL_SMS_ABROAD_RECORD_TEMPLATES": "zh-Hans=2000046,zh-Hant=2000047,en=2000048",
+    "ONEHALL_SMS_ABROAD_MANDATE_OFFER_TEMPLATES": "zh-Hans=2000070,zh-Hant=2000071,en=2000072",
+    "ONEHALL_SMS_ABROAD_CLOSED_TEMPLATES": "zh-Hans=2000073,zh-Hant=2000074,en=2000075",
     "ONEHALL_SMS_ABROAD_GUARDIAN_TEMPLATES": "zh-Hans=2000052,zh-Hant=2000053,en=2000054",
     "ONEHALL_SMS_ABROAD_REPLY_TEMPLATES": "zh-Hans=2000049,zh-Hant=2000050,en=2000051",
 }
 """The settings with which `notify` can send text messages through this provider and accept its reports of delivery."""
 
 SAME_NUMBER_SECONDS = 30
+PAUSE_VARIABLE = "FAKE_SMS_SAME_NUMBER_SECONDS"
+"""Changes that pause, as a customer can in the real provider's console."""
 
 _NUMBER = re.compile(r"\+[1-9][0-9]{6,14}")
 _MAINLAND = re.compile(r"\+861[3-9][0-9]{9}")

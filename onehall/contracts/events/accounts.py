@@ -88,6 +88,59 @@ class WardCasesHeld(Event):
         return self.notice
 
 
+@dataclass(frozen=True, slots=True)
+class GuardianshipToCheck(Event):
+    """A guardianship waits for a second clerk, and the owner of this account can be that clerk."""
+
+    type = "work.guardianship-to-check"
+    source = "identity"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice
+
+
+@dataclass(frozen=True, slots=True)
+class MandateAgreed(Event):
+    """The owner of this account has asked somebody for a mandate, and that person has agreed."""
+
+    type = "mandate.agreed"
+    source = "identity"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice
+
+
+@dataclass(frozen=True, slots=True)
+class MandateOffered(Event):
+    """Somebody offers the owner of this account a mandate. `channels` is `all`, or `inbox` if no message is to be
+    sent."""
+
+    type = "mandate.offered"
+    source = "identity"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+    channels: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice
+
+
 class GuardianshipEnded(AccountEvent):
     """A clerk has ended a guardianship. The owner of this account is the ward, or was one of the ward's guardians."""
 

@@ -39,6 +39,12 @@ class ResultWaiting(ReminderEvent):
     type = "reminder.result-waiting"
 
 
+class PartNotBegun(ReminderEvent):
+    """The part `item` of the joint case `number` does not begin, because a part that it needs is not approved."""
+
+    type = "joint.part-not-begun"
+
+
 @dataclass(frozen=True, slots=True)
 class CertificateEnding(ReminderEvent):
     """The certificate that the case has led to is valid for only a few more weeks."""
@@ -93,3 +99,21 @@ class ApplicantJoined(CaseNotice):
 
     former: str
     applicant: str
+
+
+@dataclass(frozen=True, slots=True)
+class CertificateRevoked(Event):
+    """A certificate was revoked whose holder has got it at a counter, without its case. `applicant` is that holder."""
+
+    type = "certificate.revoked"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    item: str
+    applicant: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice

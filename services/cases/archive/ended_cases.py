@@ -22,9 +22,12 @@ from services.cases.archive.access import require_archivist
 from services.cases.archive.history import ENDINGS
 from services.cases.catalogue import handovers
 from services.cases.core.authorization_sql import conflict_values, is_unrelated
+from services.cases.core.case_columns import FIELDS, select_case
 from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.outcome import find_outcome
 from services.cases.rules.workflow.states import ENDED
 
 MAX_CASES: Final = 200
@@ -47,10 +50,10 @@ _CHANGED: Final = f"""
 """  # noqa: S608
 # the conditions on `updated_at` and `submitted_at` only spare most cases the look at their history
 _LIST: Final = f"""
-    SELECT cases.number, item, coalesce(decision, status) AS outcome, ended.at, {is_unrelated()} AS is_unrelated, (
+    SELECT {select_case()}, ended.at, {is_unrelated()} AS is_unrelated, (
         SELECT coalesce(sum(length), 0) FROM attachments AS file
         WHERE (file.number = cases.number OR file.joint = cases.joint) AND file.status = 'clean'
-    ) AS bytes, collection
+    ) AS bytes
     FROM cases, LATERAL (
         SELECT max(at) AS at FROM case_history WHERE number = cases.number AND event = ANY (:endings)
     ) AS ended
@@ -140,7 +143,7 @@ def _describe(tx: Transaction, row: Row[Any]) -> EndedCase:
         "number": row.number,
         "item": row.item,
         "item_name": item.name,
-        "outcome": row.outcome,
+        "outcome": str(find_outcome(Case(*row[: len(FIELDS)]), tx.now)),
         "ended_at": time_view(row.at),
         "retention": item.description.get("retention"),
         "bytes": int(row.bytes) + _PDF_BYTES,

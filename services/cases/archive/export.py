@@ -44,6 +44,7 @@ from services.cases.documents.notices.queries import load_notices
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.outcome import find_outcome
 
 _OFFER: Final = text("SELECT title, line FROM offers JOIN offer_lists ON offer_lists.id = list WHERE number = :number")
 
@@ -143,7 +144,7 @@ def _collect_record(
         "papers": case.papers,
         "submitted_at": time_view(case.submitted_at),
         "ended_at": next(entry["at"] for entry in reversed(history) if entry["event"] in ENDINGS),
-        "outcome": case.decision or case.status,
+        "outcome": str(find_outcome(case, tx.now)),
         "decision": next(entry for entry in reversed(history) if entry["event"] in DECISIONS),
         "licence": _describe_licence(item, found.form),
         "offer": Offer(title=offer.title, line=offer.line) if offer else None,

@@ -13,6 +13,7 @@ from onehall.contracts.actors import SYSTEM_SUBJECT
 from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.identity_verification import Filer
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.city.cross_region.offices import EntryOffices, list_entry_offices
 from services.cases.core.second_officer import store as second_officer
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import correction_history, roles, states
@@ -45,6 +46,7 @@ def list_history(tx: Transaction, case: Case, item: ServiceItem, rows: Sequence[
     if rows[0].actor == states.PARTNER and (partner := (rows[0].details or {}).get("partner")):
         people[rows[0].actor_subject]["name"] = partner.get("zh-Hans")
     undone = correction_history.undone_in(rows)
+    offices = list_entry_offices(tx.places, tx.catalogue, item, case, rows)
     visits = [step.code for step in item.procedure.steps.values() if step.in_person]
     return [
         {
@@ -57,7 +59,7 @@ def list_history(tx: Transaction, case: Case, item: ServiceItem, rows: Sequence[
             "channel": row.channel,
             "hall": row.hall,
             "note": row.note,
-            "details": row.details or {},
+            "details": _describe_details(row, offices.get(row.sequence)),
             "is_undone": row.sequence in undone,
             "is_visit": row.event == "case.step-finished" and (row.details or {}).get("step") in visits,
             "is_automatic": row.event == "case.approved" and row.actor == states.SYSTEM,
@@ -65,3 +67,10 @@ def list_history(tx: Transaction, case: Case, item: ServiceItem, rows: Sequence[
         for row in rows
         if not tells_opinion(row.event)
     ]
+
+
+def _describe_details(row: Any, offices: EntryOffices | None) -> dict[str, Any]:
+    details: dict[str, Any] = row.details or {}
+    if offices is None or offices.giver is None:
+        return details
+    return details | {"giver_name": offices.giver["name"], "taker_name": offices.office["name"]}

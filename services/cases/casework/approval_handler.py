@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
+from chassis.domain.approval_wording import READS_AS_REFUSAL, reads_as_refusal
+from chassis.domain.case_outcome import CaseOutcome
 from chassis.domain.withholding import is_reply
 from onehall.contracts.collection import ANSWER
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
@@ -19,6 +23,7 @@ from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import issuance, succession
 from services.cases.documents.results.collection import add_collection, end_with
 from services.cases.documents.results.composition import load_basis
+from services.cases.documents.results.domain import VALID
 from services.cases.documents.results.drafts.answer import require_answer, settle_withholding
 from services.cases.documents.results.drafts.completion import complete, complete_automatically
 from services.cases.documents.results.edits import Edits, read_edits
@@ -61,12 +66,15 @@ class Approve(Handler):
         self._is_answer = is_reply(withholding) or self._draft.basis.is_answer
         if self._is_answer:
             require_answer(tx, self._draft)
+        elif self.note and reads_as_refusal(self.note):
+            # unlike here, "no" can be the answer to an enquiry
+            raise InvalidInput([Fault(pointer="/note", rule=READS_AS_REFUSAL, value=self.note)])
         require_nothing_erased(tx, self._draft)
         earlier_payments.index_approval(tx, self._draft)
         change, self._grounds = require_confirmed(tx, change, self._draft, sent)
         if is_reply(withholding):
             return add_remedy(tx, end_with(change, ANSWER), withholding)
-        return add_collection(self.item, self._draft, change)
+        return add_collection(tx.places, self.item, self._draft, change)
 
     def select_history_note(self) -> str | None:
         """The note of an answer is printed in it, and has the same few readers."""
@@ -75,10 +83,15 @@ class Approve(Handler):
         return self.note
 
     def follow(self, change: Change) -> None:
-        issuance.save(self.tx, change, self._draft, self._grounds)
+        self._result = issuance.save(self.tx, change, self._draft, self._grounds)
         if self.details.is_dry_run:
             # The last question is raised while the result is saved. The error rolls everything back.
             raise InvalidInput([Fault(pointer="/dry_run", rule="dryRun", value=True)])
         if self._draft.basis.found.result_entries:
             result_entries.delete(self.tx.session, self.case.number)
         verification.begin_check(self.tx, self.item, change.case)
+
+    def with_result(self, case: Case) -> Case:
+        if self._result.status != VALID:
+            return replace(case, result_state=CaseOutcome.REPLACED)
+        return replace(case, valid_until=self._result.valid_until)

@@ -51,6 +51,10 @@ class Handler:
     def follow(self, change: Change) -> None:
         """Apply the side effects of the saved change."""
 
+    def with_result(self, case: Case) -> Case:
+        """Return the case with what `follow` has issued."""
+        return case
+
     def load_locked(self) -> store.LoadedCase:
         found = store.load_to_show(self.tx, self.case.number)
         assert found is not None  # noqa: S101

@@ -18,6 +18,7 @@ from services.cases.casework.reminders import commands as reminders
 from services.cases.casework.step_records.commands import require_record
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD
+from services.cases.city.cross_region.offices import describe_offices
 from services.cases.core import handler_id_masking, protected_answers, store
 from services.cases.core.form_versions.commands import save_corrected
 from services.cases.core.handling import (
@@ -27,6 +28,7 @@ from services.cases.core.handling import (
     conditional_steps,
     deadline_timers,
     staff_notifications,
+    stopped_parts,
 )
 from services.cases.core.handling.late_acceptance import load_deemed_day
 from services.cases.core.holdings.questions import list_account_questions
@@ -55,6 +57,7 @@ from services.cases.rules.workflow import (
     requested_rows,
 )
 from services.cases.rules.workflow.action_rules.acceptance import Accept
+from services.cases.rules.workflow.action_rules.handover import Transfer
 from services.cases.rules.workflow.base_action import Action
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions, require_action
@@ -92,7 +95,7 @@ def act_on_case(
     if (text is None and rule.is_repeated(case, tx.actor)) or _is_done(tx, item, case, rule, form, unread):
         # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us
         # respond that the action is done
-        return {**case_view(case, tx.catalogue), **assignable_officers.assignment_for_system(case, tx.actor)}
+        return {**case_view(tx, case), **assignable_officers.assignment_for_system(case, tx.actor)}
     answers = _answers_with_rows(tx, item, case, form if rule.brings_form else None)
     procedure = conditional_steps.load_procedure(tx, item, case)
     handler = HANDLERS.get(action, Handler)(tx, item, case, rule, parsed, text, next_decision)
@@ -137,10 +140,18 @@ def act_on_case(
     change = deadline_timers.follow_region(tx, change)
     handler.follow(change)
     _apply_side_effects(tx, item, change)
-    moved = change.case
+    moved = handler.with_result(change.case)
     if moved.status != case.status:
         moved = conditional_steps.follow_answers(tx, item, moved)
-    return {**case_view(moved, tx.catalogue), **assignable_officers.assignment_for_system(moved, tx.actor)}
+    return _describe_moved(tx, item, rule, moved)
+
+
+def _describe_moved(tx: Transaction, item: ServiceItem, rule: Action, moved: Case) -> CaseView:
+    shown: CaseView = {**case_view(tx, moved), **assignable_officers.assignment_for_system(moved, tx.actor)}
+    if isinstance(rule, Transfer):
+        # the giver cannot read the case again to learn where it is
+        shown["offices"] = describe_offices(tx.places, tx.catalogue, item, moved)
+    return shown
 
 
 def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:
@@ -274,6 +285,7 @@ def _apply_side_effects(tx: Transaction, item: ServiceItem, change: Change) -> N
     if dependent_parts.begin_parts(tx, case.joint):
         # share the evidence with the new parts first: if the case has ended, `evidence.follow` deletes it
         joint_sharing.share(tx, case.joint, as_platform(change.actor))
+    stopped_parts.follow_end(tx, change.before or case, case)
     evidence.follow(tx, case)
     if change.before and change.before.advisers:
         consultations.follow(tx, case)

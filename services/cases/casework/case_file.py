@@ -18,6 +18,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts
 from onehall.contracts.errors import (
     ELSEWHERE,
+    ONLY_RESULT,
     OTHER_HALL,
     OWN_CASE,
     ActionNotAllowed,
@@ -35,7 +36,6 @@ from services.cases.casework.case_licence import add_licence
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.commands import may_ask
 from services.cases.casework.erasure.access import may_erase
-from services.cases.casework.history_offices import add_offices
 from services.cases.casework.second_officer_confirmation import queries as confirmation_queries
 from services.cases.casework.statutory_dates import add_statutory_dates
 from services.cases.casework.step_records.queries import records_for
@@ -44,8 +44,10 @@ from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.no_situation import NO_SITUATION_CODE
 from services.cases.city.cross_region import issuing_authority
-from services.cases.city.cross_region.contacts import contacts_of_case
-from services.cases.city.cross_region.views import cross_region_view, offices_view
+from services.cases.city.cross_region.contacts import contacts_of_case, is_with_items_office
+from services.cases.city.cross_region.offices import describe_offices, list_entry_offices, list_other_offices
+from services.cases.city.cross_region.result_paper import describe_paper, find_place
+from services.cases.city.cross_region.views import cross_region_view
 from services.cases.core import access_log, store
 from services.cases.core.beneficiary_name import named_view
 from services.cases.core.duplicate_claims import queries as duplicate_claims
@@ -73,9 +75,11 @@ from services.cases.documents.notices.queries import summarize_notices
 from services.cases.documents.requirements import loaders, outstanding_requests
 from services.cases.documents.requirements.checklist import Bring, Checklist
 from services.cases.documents.requirements.views import documents_view, uploads_by_rule, waivers_view
+from services.cases.documents.requirements.warnings import list_unobtained
 from services.cases.documents.requirements.ways import Visit
 from services.cases.documents.results import photos
 from services.cases.documents.results import queries as result_queries
+from services.cases.documents.results.access import is_later_holder
 from services.cases.documents.results.licences import renewal_views
 from services.cases.documents.results.payments import list_unconfirmed
 from services.cases.rules.case_number import is_case_number
@@ -107,8 +111,12 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     case, form, numbers, *_ = found
     access_log.log_access(tx, case, access.CASE, purpose)
     assignable_officers.remember_system(tx)
-    shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, found)}
+    shown: CaseDetail = {**case_view(tx, case), **named_view(tx, found)}
     _add_for_whom(tx, shown, found)
+    item = tx.item(case.item, case.item_version)
+    shown["offices"] = describe_offices(tx.places, tx.catalogue, item, case)
+    if paper := describe_paper(tx.places, tx.catalogue, item, case, tx.now):
+        shown["result_paper"] = paper
     if repeated := duplicate_claims.list_repeats(tx, case, form):
         shown["repeats"] = repeated
     if doubts := _plausibility_warnings(tx, found):
@@ -213,9 +221,13 @@ def get_case_file(
     with _hiding_damage(tx, number):
         loaded = store.load_with_history(tx, number) if is_case_number(number) else None
     if loaded is None:
+        if joint_case_file.is_visible(tx, number):
+            raise NotFound("case", number, "joint case", number)
         raise NotFound("case", number)
     found, history = loaded
     if tells and not roles.roles_of(tx.actor, found.case):
+        if is_later_holder(tx, found.case):
+            raise NotFound("case", number, ONLY_RESULT)
         raise _explain_refusal(tx.actor, found.case)
     roles.require_visible(tx.actor, found.case)
     access_log.log_access(tx, found.case, access.CASE, purpose)
@@ -246,7 +258,7 @@ def file_of(
         {**entry_view(entry, names, askers), **_agent_of(entry, tx, case), **_undone_view(entry, undone)}
         for entry in readable(rows, tx.actor)
     ]
-    add_offices(history, rows, item.procedure)
+    _add_offices(tx, history, case, rows)
     described = declaration_rules.described(with_blank_forms(item.description, tx.catalogue.blank_forms))
     evidence = evidence_of(tx, case, form, purpose)
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, number) if found.has_files else []
@@ -257,7 +269,7 @@ def file_of(
     earlier = earlier_cases.load_for_officer(tx, found)
     file: CaseFile = {
         "case": {
-            **case_view(case, tx.catalogue),
+            **case_view(tx, case),
             **named_view(tx, found),
             "references": found.references,
             "due": promised,
@@ -270,7 +282,8 @@ def file_of(
         "actions": actions,
         "joint": joint_case_file.context_of(tx, case),
         "crossing": cross_region_view(case, history, tx.places),
-        "contacts": contacts_of_case(tx.places, case, item.description.get("guide")),
+        "contacts": contacts_of_case(tx.places, case, item),
+        "offices": describe_offices(tx.places, tx.catalogue, item, case),
         "evidence": evidence,
         "questions": thread_of(tx.actor, case, history, files),
         "steps": _steps(tx, case, procedure, attached, rows),
@@ -296,10 +309,7 @@ def file_of(
     file["may_request_account"] = Missing(text=ACCOUNT_REQUEST) in named
     if "request_correction" in actions and case.asked_at:
         file["again"] = _requestable_again(checklist, requested_rows.remaining(named, item.form, form))
-    if "accept" in actions or "accept_provisionally" in actions or (case.reopened_at and "approve" in actions):
-        file["unseen"] = checklist.unseen
-    if checklist.visit is Visit.DUE:
-        file["to_bring"] = [line.code for line in checklist.lines if line.bring is Bring.BRING]
+    _add_due_documents(tx, file, case, checklist)
     if case.status in states.ENDED and roles.is_competent(tx.actor, case):
         file["may_export"] = True
     _add_erasure(tx, file, found)
@@ -307,11 +317,12 @@ def file_of(
     renewal_views.add_to_case(tx, file, case)
     second_attempts.add_to_case(tx, file, found)
     if "transfer" in actions:
-        file["choices"]["transfer"] = offices_view(case, tx.places)
+        file["choices"]["transfer"] = list_other_offices(tx.places, tx.catalogue, item, case)
     if item.handling == "visit":
         _hide_approval_before_visit(file, case, item.procedure)
         # the office may have moved since the filing
         file["item"]["guide"] = tx.catalogue.get(case.item).description.get("guide", {})
+    _add_whereabouts(tx, file, item, case)
     _add_withholding(tx, file, case)
     result_draft.add_draft(tx, file, found, planned, attached)
     return file
@@ -323,6 +334,36 @@ def get_result_draft(tx: Transaction, number: str, purpose: str | None = None) -
     if "result_draft" not in file:
         raise ActionNotAllowed("approve", file["case"]["status"], file["actions"])
     return file["result_draft"]
+
+
+def _add_due_documents(tx: Transaction, file: CaseFile, case: Case, checklist: Checklist) -> None:
+    actions = file["actions"]
+    if "accept" in actions or "accept_provisionally" in actions or (case.reopened_at and "approve" in actions):
+        file["unseen"] = checklist.unseen
+    if case.status in states.OPEN and _works_on(tx, case):
+        file["unobtained"] = list_unobtained(checklist, case)
+    if checklist.visit is Visit.DUE:
+        file["to_bring"] = [line.code for line in checklist.lines if line.bring is Bring.BRING]
+
+
+def _add_offices(tx: Transaction, history: Sequence[HistoryEntry], case: Case, rows: Sequence[store.Entry]) -> None:
+    by_sequence = list_entry_offices(tx.places, tx.catalogue, tx.item(case.item, case.item_version), case, rows)
+    for entry in history:
+        offices = by_sequence.get(entry["sequence"])
+        if offices:
+            entry["office"] = offices.office
+        if offices and offices.giver:
+            entry["giver"] = offices.giver
+
+
+def _add_whereabouts(tx: Transaction, file: CaseFile, item: ServiceItem, case: Case) -> None:
+    if paper := describe_paper(tx.places, tx.catalogue, item, case, tx.now):
+        file["result_paper"] = paper
+    if "withheld" in (file["result"] or {}):
+        file["counter"] = find_place(tx.places, tx.catalogue, item, case)
+    if not is_with_items_office(tx.places, case, item):
+        # the guide's address, hours and phone are those of the office that has given the case away
+        file["item"]["guide"] = {}
 
 
 def _add_withholding(tx: Transaction, file: CaseFile, case: Case) -> None:

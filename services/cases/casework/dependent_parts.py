@@ -10,6 +10,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 from onehall.contracts.actors import SYSTEM, Actor
 from services.cases.core.case_creation import file_case
@@ -77,6 +78,7 @@ def begin_part(
     agents: str | None = None,
     stated_code: str | None = None,
     is_filed_with_it: bool = False,
+    contributors: Mapping[str, Any] | None = None,
 ) -> Case:
     """File one part of a joint case. Its item keeps the version that it had when the joint case was filed.
 
@@ -98,6 +100,7 @@ def begin_part(
         is_filed_with_joint=is_filed_with_it,
         filed_hall=filed_hall,
         seen=seen,
+        contributors=contributors or {},
         unused_consents=unused_consents or {},
         language=language,
         agents=agents,

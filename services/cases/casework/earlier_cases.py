@@ -30,6 +30,7 @@ from services.cases.documents.results.particular_rows import list_terms
 from services.cases.documents.results.payments import may_have_paid
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.outcome import find_outcome
 
 MAX_SHOWN: Final = 5
 _RECENT: Final = timedelta(days=366)
@@ -125,7 +126,7 @@ def _describe(tx: Transaction, other: Case, found: Match) -> EarlierCase:
     details: EarlierCaseDetails = {
         "finding": found.outcome,
         "item_name": tx.catalogue.name_of(other.item),
-        "status": other.decision or other.status,
+        "status": str(find_outcome(other, tx.now) or other.status),
         "at": time_view(holding.granted_at or other.submitted_at),
         "is_by_id_number": holding.is_by_id_number,
         "is_by_name": holding.is_by_name,

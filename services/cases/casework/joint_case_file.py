@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final
 
+from chassis.domain.case_outcome import GRANTED
 from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.collection import OUTCOMES
 from onehall.contracts.errors import NotFound, NotPermitted
-from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.joint_parts import joint_code
+from services.cases.city.cross_region.offices import describe_offices
 from services.cases.core import access_log, handler_id_masking, protected_answers
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.joint_parts import domain, store
@@ -23,6 +26,8 @@ from services.cases.documents.requirements import joint as joint_documents
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.correction_history import REQUESTS
+from services.cases.rules.workflow.outcome import find_outcome
 from services.cases.rules.workflow.tasks import list_tasks
 
 _REASONED: Final = ("case.refused", "case.not-accepted")
@@ -39,7 +44,7 @@ def list_joint_cases(tx: Transaction, cursor: str | None, limit: int | None) -> 
         rows,
         size,
         key=lambda joint: joint.number,
-        view=lambda joint: joint_view(joint, domain.progress(parts[joint.number]), tx.catalogue),
+        view=lambda joint: joint_view(tx, joint, domain.progress(parts[joint.number])),
     )
 
 
@@ -52,6 +57,12 @@ def get_joint_case(tx: Transaction, number: str) -> dict[str, Any]:
     if joint is None:
         raise NotFound("joint case", number)
     return whole_view(tx, joint)
+
+
+def is_visible(tx: Transaction, number: str) -> bool:
+    """Return whether this is the number of a joint case that the actor may open."""
+    joint = store.load(tx.session, number) if is_case_number(number) else None
+    return joint is not None and bool(domain.roles_of(tx.actor, joint, store.load_parts(tx.session, number)))
 
 
 def get_part(tx: Transaction, number: str, item: str) -> dict[str, Any]:
@@ -82,7 +93,7 @@ def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:
     roles = domain.roles_of(tx.actor, joint, parts)
     if not roles:
         raise NotFound("joint case", joint.number)
-    seen = {part.case.number for part in parts if part.case and _is_visible(tx.actor, part.case)}
+    seen = {part.case.number for part in parts if part.case and _may_read_part(tx.actor, part.case)}
     for part in parts:
         if part.case is not None and part.case.number in seen:
             access_log.log_access(tx, part.case, access.HISTORY)
@@ -103,7 +114,7 @@ def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:
     differing = differing_answers(whole, held, open_items) if is_own else []
     filed = {entry.number: entry.details or {} for entry in entries if entry.sequence == 1}
     unused = {number: details.get("unused_consents", {}) for number, details in filed.items()}
-    return joint_view(joint, progress, tx.catalogue) | {
+    return joint_view(tx, joint, progress) | {
         "parts": shown,
         "history": [
             entry_view(entry) | {"number": entry.number, "item": entry.item, "item_name": items[entry.item].name}
@@ -127,10 +138,26 @@ def with_documents(tx: Transaction, whole: dict[str, Any]) -> dict[str, Any]:
         return whole
     number, parts = whole["number"], store.load_parts(tx.session, whole["number"])
     shown = joint_documents.list_documents(tx, number, parts)
+    requested = _list_requested(parts, whole["history"])
+    shown["asked_documents"] = [
+        each | {"required": True} if each["code"] in requested else each for each in shown["asked_documents"]
+    ]
     handed_in = {each["code"] for each in shown["documents"]["asked"] if each["files"]}
     unseen = joint_sharing.list_unseen(tx, number)
     unsettled = joint_sharing.list_unsettled(tx, number, parts, handed_in)
     return whole | shown | {"unseen_evidence": unseen, "unsettled_evidence": unsettled}
+
+
+def _list_requested(parts: Sequence[Part], history: Sequence[Mapping[str, Any]]) -> set[str]:
+    """Return the joint codes of the documents that staff wait for. Even an optional one has to be handed in then."""
+    latest = {entry["number"]: entry for entry in history if entry["event"] in REQUESTS}
+    requested: set[str] = set()
+    for part in parts:
+        if part.case is None or part.case.answer_by is None or part.case.number not in latest:
+            continue
+        missing = latest[part.case.number].get("details", {}).get("missing", ())
+        requested.update(joint_code(part.documents, each["document"]) for each in missing if each.get("document"))
+    return requested
 
 
 def context_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
@@ -142,7 +169,7 @@ def context_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
     if joint is None:
         return None
     before = [entry_view(entry) for entry in store.load_before(tx.session, joint.number, case.item)]
-    whole = joint_view(joint, domain.progress(store.load_parts(tx.session, joint.number)), tx.catalogue)
+    whole = joint_view(tx, joint, domain.progress(store.load_parts(tx.session, joint.number)))
     return whole | {"before": before}
 
 
@@ -152,21 +179,34 @@ def brief_views(tx: Transaction, cases: Sequence[Case]) -> dict[str, dict[str, A
     return {number: {"number": number, "item_name": tx.catalogue.name_of(item)} for number, item in items.items()}
 
 
-def joint_view(joint: JointCase, progress: list[Progress], catalogue: Catalogue) -> dict[str, Any]:
+def describe_endings(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str, Any]]:
+    """Map the numbers of joint cases to their `outcome`, and the names of their parts that have `not_begun`."""
+    views = {}
+    for number, parts in store.parts_of(tx.session, sorted(numbers)).items():
+        progress = domain.progress(parts)
+        outcome = domain.find_joint_outcome(progress)
+        not_begun = [tx.catalogue.name_of(each.part.item) for each in progress if each.state == domain.NOT_BEGUN]
+        views[number] = {"outcome": outcome.value if outcome else None, "not_begun": not_begun}
+    return views
+
+
+def joint_view(tx: Transaction, joint: JointCase, progress: list[Progress]) -> dict[str, Any]:
+    outcome = domain.find_joint_outcome(progress)
     return {
         "number": joint.number,
         "item": joint.item,
-        "item_name": catalogue.name_of(joint.item),
+        "item_name": tx.catalogue.name_of(joint.item),
         "item_version": joint.item_version,
         "applicant": joint.applicant,
         "channel": joint.channel,
         "submitted_at": time_view(joint.submitted_at),
-        "is_open": any(each.is_open for each in progress),
-        "parts": [_state_view(each, catalogue) for each in progress],
+        "is_open": outcome is None,
+        "outcome": outcome.value if outcome else None,
+        "parts": [_state_view(tx, each) for each in progress],
     }
 
 
-def _is_visible(actor: Actor, case: Case) -> bool:
+def _may_read_part(actor: Actor, case: Case) -> bool:
     """Return whether the actor may read the history of this part. Officers may do so for parts of their own
     department."""
     return bool(roles.roles_of(actor, case))
@@ -197,37 +237,53 @@ def _is_before(entry: Any, part: Part, opened: set[str]) -> bool:
     return entry.number is None and entry.item == part.item and part.item in opened
 
 
-def _state_view(each: Progress, catalogue: Catalogue) -> dict[str, Any]:
+def _describe_outcome(tx: Transaction, part: Part) -> str | None:
+    outcome = find_outcome(part.case, tx.now) if part.case else None
+    return outcome.value if outcome else None
+
+
+def _state_view(tx: Transaction, each: Progress) -> dict[str, Any]:
+    catalogue = tx.catalogue
     case = each.part.case
     return {
         "item": each.part.item,
         "item_name": catalogue.name_of(each.part.item),
         "state": each.state,
+        "outcome": _describe_outcome(tx, each.part),
         "because": [{"item": item, "item_name": catalogue.name_of(item)} for item in each.because],
         "number": case.number if case else None,
         "department": case.handed_over(catalogue.handovers.successors).handled_by if case else None,
     }
 
 
+def _name_office(tx: Transaction, case: Case | None, item: ServiceItem) -> dict[str, str] | None:
+    if case is None:
+        return tx.catalogue.authority_name(item)
+    offices = describe_offices(tx.places, tx.catalogue, item, case)
+    return (offices["helping"] or offices["competent"])["name"]
+
+
 def _part_view(tx: Transaction, each: Progress, item: ServiceItem) -> dict[str, Any]:
     case = each.part.case
+    outcome = _describe_outcome(tx, each.part)
     facts: Final = ("answer_by", "delivered_by", "updated_at", "status", "decision")
-    seen = case_view(case, tx.catalogue) if case else dict.fromkeys(facts)
+    seen = case_view(tx, case) if case else dict.fromkeys(facts)
     return {
         "item": item.code,
         "item_name": item.name,
         "item_version": item.version,
         "department": case.handed_over(tx.places.successors).handled_by if case else item.department,
-        "department_name": tx.catalogue.authority_name(item) if not case or not case.handler else None,
+        "department_name": _name_office(tx, case, item),
         **({"collection": case.collection} if case and case.collection in OUTCOMES else {}),
         "awaits_applicant": case is not None and case.awaits_applicant,
         "tasks": list_tasks(case) if case else [],
         "number": case.number if case else None,
         "state": each.state,
+        "outcome": outcome,
         "because": list(each.because),
         "needs": list(each.part.needs),
         "result": item.description["result"]["name"] if "result" in item.description else None,
-        "wish": item.description.get("wishes", {}).get("granted") if each.part.is_approved else None,
+        "wish": item.description.get("wishes", {}).get("granted") if outcome in GRANTED else None,
         "can_withdraw": domain.can_withdraw(each.part),
         "can_correct": each.can_correct,
         "due": promise_view(case, tx.calendars.of(case.region), tx.now) if case else None,

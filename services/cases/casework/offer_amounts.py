@@ -15,5 +15,5 @@ def grants_nothing(description: Mapping[str, Any], granted: Mapping[str, Any]) -
     names = money_format.list_amounts(description)
     if any("x-computed" in fields[name] and name not in granted for name in names):
         return False
-    amounts = [money_format.number_in(granted[name]) for name in names if name in granted]
-    return bool(amounts) and all(amount is not None and amount <= 0 for amount in amounts)
+    amounts = money_format.find_paid_amounts(fields, granted)
+    return bool(amounts) and all(amount <= 0 for amount in amounts.values())

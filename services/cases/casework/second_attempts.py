@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
+from chassis.domain.case_outcome import UNAPPROVED
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.second_attempts import BegunFrom, Ending
 from chassis.util.timestamps import time_view
@@ -14,6 +15,7 @@ from services.cases.core.route_check import require_route
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import correction_history, roles
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.outcome import find_outcome
 from services.cases.rules.workflow.requested_names import list_requested
 
 _ENDING_EVENTS: Final = {
@@ -32,8 +34,8 @@ def add_to_case(tx: Transaction, file: CaseFile, found: store.LoadedCase) -> Non
         file["begun_from"] = describe_begun_from(tx, found.begun_from)
 
 
-def has_ended_unapproved(case: Case) -> bool:
-    return (case.decision or case.status) in _ENDING_EVENTS
+def has_ended_unapproved(tx: Transaction, case: Case) -> bool:
+    return find_outcome(case, tx.now) in UNAPPROVED
 
 
 def may_apply_again(tx: Transaction, case: Case) -> bool:
@@ -65,7 +67,7 @@ def describe_begun_from(tx: Transaction, number: str) -> BegunFrom:
 
 
 def describe_ending(tx: Transaction, case: Case, history: Sequence[store.Entry]) -> Ending | None:
-    outcome = case.decision or case.status
+    outcome = str(find_outcome(case, tx.now) or case.status)
     entries = [entry for entry in history if entry.event == _ENDING_EVENTS.get(outcome)]
     if not entries:
         return None

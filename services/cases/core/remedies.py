@@ -43,7 +43,7 @@ def _find_remedy(tx: Transaction, case: Case) -> Remedy:
             remedy["address"] = reviewer.address
         if reviewer.url:
             remedy["url"] = reviewer.url
-    elif phone := contacts_of_case(tx.places, case, item.description.get("guide"))["office"]["phone"]:
+    elif phone := contacts_of_case(tx.places, case, item)["office"]["phone"]:
         remedy["phone"] = phone
     return remedy
 

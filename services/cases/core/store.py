@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, fields, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from types import MappingProxyType, NoneType
 from typing import Any, Final, Literal, NamedTuple, get_args, get_origin, get_type_hints
@@ -47,6 +47,7 @@ from onehall.contracts.events import DocumentsUndone
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import origins, responsibility
+from services.cases.core.case_columns import FIELDS, STORED, select_case, select_field
 from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.forms import loader as form_loader
 from services.cases.core.forms import store as form_store
@@ -79,7 +80,7 @@ def _column(name: str, annotation: Any) -> Column[Any]:
 cases = Table(
     "cases",
     metadata,
-    *(_column(name, annotation) for name, annotation in get_type_hints(Case).items()),
+    *(_column(name, annotation) for name, annotation in get_type_hints(Case).items() if name in STORED),
     Column("held_licence", Text),  # this answer refers to a result, and stays plain for joins
     Column("form_revision", Integer, nullable=False, server_default="0"),
     Column("idempotency_key", Text),
@@ -104,8 +105,9 @@ case_history = Table(
     Column("responsible", Text),  # see `responsibility.py`
 )
 
-_FIELDS = tuple(field.name for field in fields(Case))
-_CASE = tuple(cases.c[name] for name in _FIELDS)
+CASE_COLUMNS: Final = tuple(
+    cases.c[name] if name in STORED else literal_column(select_field(name)).label(name) for name in FIELDS
+)
 _COLUMNS = tuple(
     column.name for column in cases.c if column.name not in ("origins", "begun_from", "for_whom", "form_revision")
 )
@@ -139,21 +141,21 @@ _FILE = Prepared(
     SELECT number, (SELECT id FROM draft) AS draft FROM filed
     """,  # noqa: S608
 )
-_WITH_REQUEST = select(*_CASE, text(form_loader.select_encrypted("request", "cases.number")))
+_WITH_REQUEST = select(*CASE_COLUMNS, text(form_loader.select_encrypted("request", "cases.number")))
 _FILED = _WITH_REQUEST.where(
     cases.c.applicant == bindparam("applicant"), cases.c.idempotency_key == bindparam("idempotency_key")
 )
 _WITH_DIGEST = _WITH_REQUEST.where(cases.c.number == bindparam("case_number"))
-_LOAD = select(*_CASE).where(cases.c.number == bindparam("case_number"))
+_LOAD = select(*CASE_COLUMNS).where(cases.c.number == bindparam("case_number"))
 _LOAD_MANY = Prepared(
     "cases_by_number",
-    f"SELECT {', '.join(field.name for field in fields(Case))} FROM cases WHERE number = ANY (:numbers)",  # noqa: S608
+    f"SELECT {select_case()} FROM cases WHERE number = ANY (:numbers)",  # noqa: S608
 )
 _LOAD_FORM = Prepared("case_form", f"SELECT {form_loader.of_case()} FROM cases WHERE number = :number")  # noqa: S608
 _LOAD_FORMS = text(f"SELECT number, {form_loader.of_case()} FROM cases WHERE number = ANY (:numbers)")  # noqa: S608
 _LOAD_WITH_FORM = Prepared(
     "case_with_form",
-    f"SELECT {', '.join(_FIELDS)}, {form_loader.of_case()} AS form FROM cases WHERE number = :number",  # noqa: S608
+    f"SELECT {select_case()}, {form_loader.of_case()} AS form FROM cases WHERE number = :number",  # noqa: S608
 )
 NOTICES_OF_CASE: Final = """(
     SELECT json_agg(json_build_array(sequence, CASE WHEN code_hash IS NULL THEN 'none' ELSE coalesce((
@@ -162,7 +164,7 @@ NOTICES_OF_CASE: Final = """(
 )"""
 """A column for a query of `cases`: each entry of the history that has a notice, with the state of its seal."""
 _TO_SHOW = f"""
-    SELECT {", ".join(_FIELDS)}, {form_loader.of_case()} AS form, (
+    SELECT {select_case()}, {form_loader.of_case()} AS form, (
         SELECT json_agg(json_build_object('owner', owner, 'reference', reference) ORDER BY added_at, owner, reference)
         FROM case_references WHERE number = cases.number
     ), EXISTS (SELECT FROM opinions WHERE number = cases.number),
@@ -176,7 +178,9 @@ _TO_SHOW = f"""
         (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins,
         {NOTICES_OF_CASE},
         for_whom, (SELECT content FROM result_entries WHERE result_entries.number = cases.number), begun_from,
-        ARRAY(SELECT erasures.status FROM erasures WHERE number = cases.number AND erasures.status <> 'dropped')
+        ARRAY(SELECT erasures.status FROM erasures WHERE number = cases.number AND erasures.status <> 'dropped'),
+        EXISTS (SELECT FROM evidence WHERE evidence.number = cases.number AND evidence.status IN ('asked', 'provided')),
+        EXISTS (SELECT FROM evidence WHERE evidence.number = cases.number AND objection IS NOT NULL)
     FROM cases
 """  # noqa: S608
 _LOAD_TO_SHOW = Prepared("case_to_show", f"{_TO_SHOW} WHERE number = :number")
@@ -199,7 +203,7 @@ _LOCK_TO_ACT = _LOCK_WITH_CLOCK.add_columns(
 _LOCK_SKIP_LOCKED = _LOAD.with_for_update(key_share=True, skip_locked=True)
 _ASSIGNED = (
     select(
-        *_CASE,
+        *CASE_COLUMNS,
         select(func.max(case_history.c.at))
         .where(case_history.c.number == cases.c.number, case_history.c.event == "case.assigned")
         .scalar_subquery(),
@@ -209,7 +213,7 @@ _ASSIGNED = (
 )
 _ASSIGNED_OF_ITEMS = text(
     f"""
-    SELECT {", ".join(f"cases.{name}" for name in _FIELDS)}, coalesce(post.department, staff.department)
+    SELECT {select_case()}, coalesce(post.department, staff.department)
     FROM cases JOIN case_staff AS staff ON staff.subject = assignee
         LEFT JOIN staff_posts AS post ON post.account = assignee
     WHERE item = ANY (:items) AND status = ANY (:open) AND assignee IS NOT NULL ORDER BY number
@@ -266,7 +270,7 @@ _IMMUTABLE = (
     *("stated_code", "stated_company", "is_for_township", "is_automatic", "referral_reasons"),
 )
 """The columns that no action writes after the filing. All others may change."""
-_MUTABLE = tuple(name for name in _FIELDS if name not in _IMMUTABLE)
+_MUTABLE = tuple(name for name in STORED if name not in _IMMUTABLE)
 _CHANGE = (
     update(cases)
     .where(cases.c.number == bindparam("case_number"))
@@ -279,7 +283,7 @@ _HAS_ENTRY = text("SELECT 1 FROM case_history WHERE number = :number AND event =
 _ENTRIES_SINCE = text(
     "SELECT sequence, at, event, actor FROM case_history WHERE number = :number AND sequence > :read ORDER BY sequence"
 )
-_NEWEST = select(*_CASE).order_by(cases.c.number.desc()).limit(bindparam("row_limit"))
+_NEWEST = select(*CASE_COLUMNS).order_by(cases.c.number.desc()).limit(bindparam("row_limit"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -329,6 +333,8 @@ class Filing:
     partner: str | None = None
     partner_name: Mapping[str, str] = field(default_factory=dict)
     for_whom: ForWhom = field(default_factory=ForWhom)
+    contributors: Mapping[str, Any] = field(default_factory=dict)
+    """Who else has worked on its draft, as details for the history."""
 
     @property
     def uploader(self) -> str:
@@ -394,6 +400,9 @@ class LoadedCase(NamedTuple):
     """The number of the case of which it is a second attempt."""
     has_erasure_request: bool = False
     has_erasure: bool = False
+    has_open_evidence: bool = False
+    """Whether a source is asked for a document, or the applicant has yet to accept its response."""
+    has_objection: bool = False
     is_form_unreadable: bool = False
     """Only `load_many_to_show` returns such a case. Its `form` is empty, and no decision may rest on that."""
 
@@ -405,9 +414,9 @@ def insert_case(tx: Transaction, filing: Filing, begun: Case, *, day: date, draf
     """
     checks = filing.by.checks if filing.by.counter else ()
     candidates = {"checks": checks, "seen": filing.seen, "partner": dict(filing.partner_name)}
-    candidates |= {"unused_consents": dict(filing.unused_consents)}
+    candidates |= {"unused_consents": dict(filing.unused_consents), **filing.contributors}
     details = {name: value for name, value in candidates.items() if value}
-    values = {name: getattr(begun, name) for name in _FIELDS} | {
+    values = {name: getattr(begun, name) for name in STORED} | {
         **_bind_form(tx, filing),
         "idempotency_key": filing.idempotency_key,
         "actor": filing.by.role,
@@ -521,6 +530,7 @@ def load_with_history(tx: Transaction, number: str) -> tuple[LoadedCase, list[En
 
 
 def _make_loaded(tx: Transaction, row: Sequence[Any], read: form_loader.Reader = form_loader.read) -> LoadedCase:
+    *row, has_open_evidence, has_objection = row
     *row, prefilled, notices, for_whom, result_entries, begun_from, erasures = row
     *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
     company = Company(**copy) if copy else None
@@ -544,6 +554,8 @@ def _make_loaded(tx: Transaction, row: Sequence[Any], read: form_loader.Reader =
         begun_from,
         has_erasure_request="proposed" in erasures or "asked" in erasures,
         has_erasure="erased" in erasures,
+        has_open_evidence=has_open_evidence,
+        has_objection=has_objection,
         is_form_unreadable=answers is None,
     )
 

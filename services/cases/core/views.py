@@ -13,16 +13,18 @@ from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.region_code import RegionCode
-from services.cases.catalogue.in_memory import Catalogue
+from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import answer_day, due_state
 from services.cases.rules.workflow.event_details import iso
+from services.cases.rules.workflow.outcome import find_outcome
 from services.cases.rules.workflow.roles import is_partner, system_of
 from services.cases.rules.workflow.states import OPEN, STAFF
 from services.cases.rules.workflow.tasks import list_tasks
 
 
-def case_view(case: Case, catalogue: Catalogue) -> CaseView:
+def case_view(tx: Transaction, case: Case) -> CaseView:
+    catalogue = tx.catalogue
     case = case.handed_over(catalogue.handovers.successors)
     view: CaseView = {
         "number": case.number,
@@ -50,6 +52,8 @@ def case_view(case: Case, catalogue: Catalogue) -> CaseView:
         "appointment_on": iso(case.appointment_on),
         "tasks": list_tasks(case),
     }
+    if outcome := find_outcome(case, tx.now):
+        view["outcome"] = outcome.value
     if RegionCode(case.region).township != case.township:
         view["township"] = None
     if case.awaits_applicant:
@@ -98,6 +102,8 @@ def due_view(case: Case) -> DueView:
     }
     if case.is_extended:
         view["is_extended"] = True
+    if case.statutory_extension and not case.promised_extension and case.due_on and view["statutory_on"]:
+        view["extended_to"] = view["statutory_on"]
     return view
 
 

@@ -100,6 +100,7 @@ def _prepared(
         declarations=declared,
         consents=require_consents(application.consents),
         draft=application.draft,
+        contributors=application.contributors,
         seen=require_originals(applicant, resolved, application.seen),
         wants_officer=application.wants_officer,
         confirmations=application.confirmations,

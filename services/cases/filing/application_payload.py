@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
 
 from chassis.domain.filing_options import FilingOptions
 
@@ -40,6 +41,8 @@ class Application:
     """The forms whose statements were ticked. A sender who gives this list, even an empty one, fills all forms in
     online. Without it, they may upload a form instead of answering its questions."""
     for_whom: object = None
+    contributors: Mapping[str, Any] = field(default_factory=dict)
+    """Who else has worked on the `draft`, as details for the history."""
 
     @classmethod
     def of(cls, item: str, form: object, idempotency_key: str | None, options: FilingOptions) -> Application:

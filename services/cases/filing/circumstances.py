@@ -40,4 +40,5 @@ def add_card_waivers(tx: Transaction, filing: AnyFiling) -> AnyFiling:
 def require_beneficiary(tx: Transaction, filing: Filing) -> None:
     """Refuse the filing if the service cannot be used for this person, or cannot pay to this bank account."""
     for_whom_answer.require_fitting(tx, filing.item, filing.applicant, filing.answers, filing.for_whom)
+    for_whom_answer.require_account(tx, filing.item, filing.for_whom)
     payee.require_may_file(tx, filing.item, filing.answers, filing.for_whom)

@@ -163,4 +163,4 @@ def confirm_filed(tx: Transaction, case: Case) -> CaseView:
     """Return the response to a repeated filing of this case."""
     await_replication(tx, case)
     unused = cases.load_unused_consents(tx.session, case.number)
-    return {**case_view(case, tx.catalogue), **unused_view({case.number: unused})}
+    return {**case_view(tx, case), **unused_view({case.number: unused})}

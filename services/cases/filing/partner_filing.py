@@ -64,4 +64,4 @@ def find_filed_for(tx: Transaction, application: Application, applicant: str | N
     if applicant not in (None, case.applicant) or not is_repeat(tx, application, case, digest):
         raise InvalidInput([Fault(pointer="/reference", rule="unique", value="reference")])
     await_replication(tx, case)
-    return hide_ratings(tx, case_view(case, tx.catalogue))
+    return hide_ratings(tx, case_view(tx, case))

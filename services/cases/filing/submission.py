@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from chassis.domain.responses.cases import CaseView
 from services.cases.core import store
 from services.cases.core.case_creation import file_case
@@ -37,8 +39,8 @@ def submit_case(
     Raise `DraftChanged` or `NotFound` if the applicant has seen an older `revision` of their draft, or another `offer`.
     """
     roles.require_registered(tx.account)
-    draft = filing.draft or drafts.reserve_for_filing(tx.session, filing.idempotency_key, filing.applicant, revision)
-    filing = circumstances.add_all(tx, filing, draft)
+    draft, contributors = drafts.reserve_for_filing(tx, filing, revision)
+    filing = circumstances.add_all(tx, replace(filing, contributors=contributors), draft)
 
     # Insert the case before the remaining checks. A repeat could fail them, because its draft and uploads are gone.
     filed = file_case(tx, filing, draft)

@@ -10,6 +10,7 @@ from chassis.domain.responses.hall_board import Board, BoardCall, LineWait
 from chassis.domain.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import line_schedule, snapshot, tickets
+from services.cases.hall_queue.call_order import CallOrder, find_deleted_lines
 from services.cases.hall_queue.snapshot import Snapshot
 from services.cases.hall_queue.store import Ticket
 
@@ -29,7 +30,7 @@ def get_board(tx: Transaction, hall: str) -> Board:
     return Board(
         calls=[_describe_call(ticket) for ticket in called],
         lines=line_waits(tx, queue),
-        upcoming=_list_upcoming(queue),
+        upcoming=_list_upcoming(queue, tx.now),
         missed=[ticket.number or "" for ticket in missed[:MAX_LISTED]],
         is_closed=queue.is_closed,
     )
@@ -67,9 +68,16 @@ def _describe_call(ticket: Ticket) -> BoardCall:
     )
 
 
-def _list_upcoming(queue: Snapshot) -> list[str]:
+def _list_upcoming(queue: Snapshot, now: datetime) -> list[str]:
+    """Return the order at this moment, as clerks see it. The forecast's has bookings that are not due yet."""
     if queue.hall.machine_calls:
         # a machine has an order of its own
         return []
-    numbers = {ticket.id: ticket.number or "" for ticket in queue.tickets}
-    return [numbers[key] for key, wait in queue.forecast.tickets.items() if wait.outlook != "unstaffed"][:MAX_LISTED]
+    waits = queue.forecast.tickets
+    waiting = [ticket for ticket in queue.tickets if ticket.id in waits and waits[ticket.id].outlook != "unstaffed"]
+    deleted = find_deleted_lines(waiting, queue.hall.lines)
+    # in a break, the counters that were left for it call next
+    working = [counter for counter in queue.counters if counter.state == "open"] or queue.counters
+    turns = [{*counter.lines, *deleted} for counter in sorted(working, key=lambda counter: counter.active_at)]
+    upcoming = CallOrder(waiting, now, queue.calls).call_in_turn(turns, now, MAX_LISTED)
+    return [ticket.number or "" for ticket in upcoming]

@@ -68,4 +68,6 @@ def _arrive(tx: Transaction, here: Hall, which: ColumnElement[bool]) -> TicketVi
             tx.session, ticket, day=today, starts_at=starts_at if tx.now <= starts_at + LATE else None
         )
         ticket = tickets.arrive(tx, day, here_today)
+    elif ticket.is_deferred(tx.now):
+        ticket = tickets.end_deferral(tx, ticket)
     return tickets.view(tx, ticket)

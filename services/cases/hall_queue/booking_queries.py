@@ -140,7 +140,7 @@ def view(tx: Transaction, ticket: Ticket) -> Booking:
         "item_name": tx.catalogue.name_of(ticket.item or ""),
         "starts_at": ticket.starts_at.astimezone(LOCAL).isoformat() if ticket.starts_at else None,
         "state": ticket.state,
-        "number": ticket.number,
+        "number": None if ticket.state == "booked" else ticket.number,
         "has_account": ticket.account is not None,
         "account": ticket.account,
         "conflict": ticket.conflict,

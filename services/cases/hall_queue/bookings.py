@@ -19,7 +19,7 @@ from services.cases.filing.drafts import store as drafts
 from services.cases.filing.drafts.domain import REMINDED_BEFORE
 from services.cases.filing.drafts.queries import load_draft
 from services.cases.hall_queue import booking_notifications, booking_parties, booking_times, store
-from services.cases.hall_queue.booking_queries import find_own_case, require_booking, require_day
+from services.cases.hall_queue.booking_queries import find_own_case, require_booking, require_day, view
 from services.cases.hall_queue.store import Ticket
 from services.cases.hall_queue.tickets import require_clerk
 from services.cases.rules.workflow import roles
@@ -156,7 +156,10 @@ def _check_quota(tx: Transaction, ticket: Ticket, account: str) -> Ticket | None
     held = store.find(tx.session, store.tickets.c.account == account, store.tickets.c.state == "booked")
     same = next((each for each in held if (each.hall, each.line) == (ticket.hall, ticket.line)), None)
     if same and (same.starts_at, same.item) != (ticket.starts_at, ticket.item):
-        raise ActionNotAllowed("book_time", "booked")
+        # an agent may not see what was booked outside their mandate
+        is_visible = not tx.actor.is_for_another or booking_parties.select_own(tx, [same])
+        existing = view(tx, same) if is_visible else None
+        raise InvalidInput([{"pointer": "/starts_at", "rule": "booked", "value": existing}])
     if not same and len(held) >= MAX_OPEN:
         raise ActionNotAllowed("book_time", "too-many")
     return same

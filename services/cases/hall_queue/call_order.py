@@ -1,13 +1,14 @@
-"""The order in which tickets are called. Counters and the forecast use this one rule.
+"""The order in which tickets are called. Counters, the board and the forecast use this one rule.
 
 Bookings that are due come first, then priority, then arrival. Every third call takes whoever has waited longest, so
-that nobody starves. Somebody who comes early for a booking waits by arrival until the booked time.
+that nobody starves. Somebody who comes early for a booking waits by arrival until the booked time. If they miss
+a call before that time, they are called again when it has come.
 """
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections import Counter, defaultdict, deque
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from heapq import heappop, heappush
 from typing import Final, NamedTuple
@@ -41,6 +42,8 @@ class CallOrder:
         for ticket in self._tickets.values():
             if ticket.state == "booked":
                 heappush(self._later, (ticket.arrived_at or now, ticket.id))
+            elif ticket.is_deferred(now):
+                heappush(self._later, (ticket.starts_at or now, ticket.id))
             else:
                 self._enter(ticket, now)
 
@@ -58,6 +61,18 @@ class CallOrder:
                 heappop(heap)
             fronts += heap[:1]
         return self._tickets[min(fronts).ticket] if fronts else None
+
+    def call_in_turn(self, counters: Sequence[Collection[str]], now: datetime, limit: int) -> list[Ticket]:
+        """Return whom counters with these lines would call at this moment, if they took turns."""
+        called: list[Ticket] = []
+        turns = deque(counters)
+        while turns and len(called) < limit:
+            lines = turns.popleft()
+            if ticket := self.peek(lines, now):
+                self.call(ticket)
+                called.append(ticket)
+                turns.append(lines)
+        return called
 
     def call(self, ticket: Ticket) -> None:
         self.remove(ticket)

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import timedelta
+from operator import itemgetter
 from typing import Any, Final
 
 from sqlalchemy import Row, select, text
@@ -17,7 +18,7 @@ from chassis.domain.responses.queue_tickets import (
     QueueView,
     VisitStart,
 )
-from chassis.domain.working_days import day_of
+from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from services.cases.core.transaction import Transaction
@@ -75,9 +76,7 @@ def call_next(tx: Transaction, finishes: str | None, is_missed: bool = False) ->
     if finishes != (current.id if current else None):
         return _listed(current) if current else None
     if current:
-        store.change(tx.session, current, state="missed" if is_missed else "served", ended_at=tx.now)
-        if not is_missed:
-            forecast.record_visit(require_clerk(tx), day, current, tx.now)
+        _end_call(tx, day, current, is_missed=is_missed)
     order = _order(tx, store.front_of_lines(tx.session, day.hall, day.day, MAX_UPCOMING), counter.lines, day.calls)
     counter_states.save(tx, counter, order[0].id if order else None)
     if not order:
@@ -95,6 +94,17 @@ def call_next(tx: Transaction, finishes: str | None, is_missed: bool = False) ->
     return _listed(called)
 
 
+def _end_call(tx: Transaction, day: Day, ticket: Ticket, *, is_missed: bool) -> None:
+    # Clerks also just call the next number when nobody comes, so only a visit shows that somebody was there.
+    if ticket.was_called_early and (is_missed or ticket.state == "called"):
+        store.change(tx.session, ticket, state="waiting", counter=None, serving_at=None)
+    elif is_missed:
+        store.change(tx.session, ticket, state="missed", ended_at=tx.now)
+    else:
+        store.change(tx.session, ticket, state="served", ended_at=tx.now)
+        forecast.record_visit(require_clerk(tx), day, ticket, tx.now)
+
+
 def call_again(tx: Transaction, ticket: str) -> None:
     _, counter, current = _lock(tx)
     if current and current.id == ticket:
@@ -109,13 +119,12 @@ def finish_ticket(tx: Transaction, ticket: str, line: str | None = None) -> None
     if current is None or current.id != ticket:
         return
     if line is None:
-        store.change(tx.session, current, state="served", ended_at=tx.now)
-        forecast.record_visit(require_clerk(tx), day, current, tx.now)
+        _end_call(tx, day, current, is_missed=False)
         store.save_counts(tx.session, day)
         counter_states.save(tx, counter, None, "paused")
     else:
         require_line(require_clerk(tx), line)
-        store.change(tx.session, current, state="waiting", line=line, counter=None, serving_at=None)
+        store.change(tx.session, current, state="waiting", line=line, counter=None, called_at=None, serving_at=None)
         counter_states.save(tx, counter, None)
 
 
@@ -137,7 +146,9 @@ def begin_visit(tx: Transaction) -> VisitStart:
         counter_states.save(tx, counter, counter.ticket, counter.state)
     if ticket is None:
         return VisitStart(item=None, draft=None)
-    if ticket.state == "called":
+    # somebody who walks up while an early call goes unanswered must not use up that booking
+    is_stranger = ticket.account is not None and actor.subject not in (ticket.account, ticket.agent)
+    if ticket.state == "called" and not (ticket.was_called_early and is_stranger):
         store.change(tx.session, ticket, state="serving", serving_at=tx.now)
     return VisitStart(item=booking_parties.find_item(tx, ticket), draft=booking_parties.find_draft(tx, ticket))
 
@@ -180,7 +191,8 @@ def get_queue(tx: Transaction) -> QueueView:
         booking=_describe_booking(tx, current),
         waiting=store.count_waiting(tx.session, hall.code, today),
         upcoming=[_listed(each) for each in order],
-        missed=sorted((_listed(each) for each in found if can_return(tx, each)), key=lambda each: each["number"]),
+        missed=sorted((_listed(each) for each in found if can_return(tx, each)), key=itemgetter("number")),
+        deferred=sorted((_listed(each) for each in waiting if each.is_deferred(tx.now)), key=itemgetter("number")),
     )
 
 
@@ -196,12 +208,7 @@ def _describe_booking(tx: Transaction, ticket: Ticket | None) -> CalledBooking |
 
 def _order(tx: Transaction, waiting: list[Ticket], lines: list[str], calls: Mapping[str, int]) -> list[Ticket]:
     served = {*lines, *find_deleted_lines(waiting, require_clerk(tx).lines)}
-    order = CallOrder(waiting, tx.now, calls)
-    upcoming: list[Ticket] = []
-    while len(upcoming) < MAX_UPCOMING and (ticket := order.peek(served, tx.now)):
-        order.call(ticket)
-        upcoming.append(ticket)
-    return upcoming
+    return CallOrder(waiting, tx.now, calls).call_in_turn([served], tx.now, MAX_UPCOMING)
 
 
 def _lock(tx: Transaction) -> tuple[Day, Row[Any], Ticket | None]:
@@ -227,6 +234,7 @@ def _listed(ticket: Ticket) -> QueuedTicket:
         number=ticket.number or "",
         state=ticket.state,
         priority=ticket.priority,
-        is_booked=ticket.starts_at is not None,
+        starts_at=ticket.starts_at.astimezone(LOCAL).isoformat() if ticket.starts_at else None,
+        was_called_early=ticket.was_called_early,
         calls=ticket.calls,
     )

@@ -45,6 +45,7 @@ class Snapshot:
     taken_at: datetime
     is_closed: bool
     counters: list[HallCounter]
+    calls: dict[str, int]
     tickets: list[Ticket]
     forecast: Forecast
 
@@ -86,4 +87,4 @@ def _complete(tx: Transaction, hall: Hall, row: Row[Any] | None) -> Snapshot:
     names = tuple(rows.keys())
     tickets = [Ticket(hall=hall.code, day=today, **dict(zip(names, values, strict=True))) for values in rows]
     forecast = Simulation(hall, tx.calendars.of(hall.region), day, tickets, tx.now).run(counters)
-    return Snapshot(hall, tx.now, day.closed or hall.is_closed_on(today), counters, tickets, forecast)
+    return Snapshot(hall, tx.now, day.closed or hall.is_closed_on(today), counters, day.calls, tickets, forecast)

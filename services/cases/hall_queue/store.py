@@ -144,6 +144,15 @@ class Ticket:
     machine_key: str | None = None
     revision: int = 0
 
+    @property
+    def was_called_early(self) -> bool:
+        """Whether the last call came before the booked time. Its holder need not be there for such a call."""
+        return self.called_at is not None and self.starts_at is not None and self.called_at < self.starts_at
+
+    def is_deferred(self, now: datetime) -> bool:
+        """Whether its holder has missed an early call, and so is not called again before the booked time."""
+        return self.state == "waiting" and self.was_called_early and now < (self.starts_at or now)
+
 
 # "Next" and every phone's poll run these. Building a statement takes longer than running it, so they are built once.
 _OF_DAY: Final = "hall = :hall AND day = :day"
@@ -161,7 +170,8 @@ _CHANGE = tickets.update().where(tickets.c.id == bindparam("ticket"))
 _FRONT = select(tickets).where(
     text(
         "id = ANY(ARRAY(SELECT id FROM ("  # noqa: S608 (made of constants)
-        f"SELECT id, {_MAY_OVERTAKE} OR rank() OVER (PARTITION BY line ORDER BY arrived_at, number) <= :calls"
+        f"SELECT id, {_MAY_OVERTAKE}"
+        " OR rank() OVER (PARTITION BY line, starts_at IS NULL ORDER BY arrived_at, number) <= :calls"
         f" AS is_near {_WAITING}) AS waiting WHERE is_near))"
     )
 )
@@ -220,7 +230,7 @@ def of_day(session: Session, hall: str, day: date, *states: str) -> list[Ticket]
 
 
 def front_of_lines(session: Session, hall: str, day: date, calls: int) -> list[Ticket]:
-    """Return all whom the next `calls` can reach: the first arrivals of each line, and whoever may overtake them."""
+    """Return all whom the next `calls` can reach: the first walk-ins of each line, and whoever may overtake them."""
     return [Ticket(**row._asdict()) for row in session.execute(_FRONT, {"hall": hall, "day": day, "calls": calls})]
 
 

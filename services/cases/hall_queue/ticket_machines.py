@@ -85,7 +85,20 @@ def report_ticket(
         ticket = store.change(tx.session, ticket, revision=revision, calls=ticket.calls + (state == "called"), **values)
         if state == "called":
             booking_notifications.notify(tx.session, ticket, "called")
+        if state == "missed" and ticket.was_called_early:
+            ticket = _restore_booking(tx, ticket)
     return tickets.view(tx, ticket)
+
+
+def _restore_booking(tx: Transaction, ticket: store.Ticket) -> store.Ticket:
+    """A machine does not call a missed number again, so whoever has missed an early call checks in once more."""
+    columns = store.tickets.c
+    in_line = (columns.hall == ticket.hall, columns.line == ticket.line, columns.state == "booked")
+    if ticket.account and store.find(tx.session, columns.account == ticket.account, *in_line):
+        # its holder has booked again since the check-in, and can have only one booking in a line
+        return ticket
+    cleared = dict.fromkeys(("counter", "counter_label", "called_at", "recalled_at", "ended_at"))
+    return store.change(tx.session, ticket, state="booked", **cleared)
 
 
 def _infer_line(hall: Hall, number: str, reported: list[store.Ticket]) -> str:

@@ -89,7 +89,8 @@ def draw(
 def arrive(tx: Transaction, day: Day, ticket: Ticket, **values: Any) -> Ticket:
     """Give a booking its number."""
     number = _next_number(tx, day, ticket.line)
-    return store.change(tx.session, ticket, state="waiting", number=number, arrived_at=tx.now, **values)
+    # a machine reports a booking that checks in again as a new ticket
+    return store.change(tx.session, ticket, state="waiting", number=number, arrived_at=tx.now, revision=0, **values)
 
 
 def _next_number(tx: Transaction, day: Day, letter: str) -> str:
@@ -115,8 +116,15 @@ def return_ticket(tx: Transaction, number: str) -> None:
     ticket = _lock_number(tx, number)
     if can_return(tx, ticket):
         store.change(tx.session, ticket, state="waiting", has_returned=True, counter=None, ended_at=None)
+    elif ticket.is_deferred(tx.now):
+        end_deferral(tx, ticket)
     elif ticket.state != "waiting":
         raise ActionNotAllowed("return_ticket", "over")
+
+
+def end_deferral(tx: Transaction, ticket: Ticket) -> Ticket:
+    """Somebody who has missed an early call is back, and so may be called before their booked time again."""
+    return store.change(tx.session, ticket, called_at=None)
 
 
 def require_ticket(tx: Transaction, ticket: str) -> Ticket:

@@ -15,7 +15,6 @@ from typing import Any, Final
 from chassis.util.pagination import decode, encode, page
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import NotPermitted
-from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
@@ -59,7 +58,7 @@ def list_rows(
         rows,
         PAGE_SIZE,
         key=lambda case: store.key_of(list_filters, case),
-        view=lambda case: _row(case, tx.catalogue, decided.get(case.number)),
+        view=lambda case: _row(tx, case, decided.get(case.number)),
     )
 
 
@@ -101,14 +100,16 @@ def _order(list_filters: Filters, key: str) -> tuple[int, str]:
     return 0, f"{day or '9999-99-99'} {number}"
 
 
-def _row(case: Case, catalogue: Catalogue, decided_at: datetime | None) -> dict[str, Any]:
-    view = case_view(case, catalogue)
+def _row(tx: Transaction, case: Case, decided_at: datetime | None) -> dict[str, Any]:
+    view = case_view(tx, case)
     due = view["due"]
     row = (
         {name: view[name] for name in COLUMNS}
         | {"item_name": view["item_name"], "decided_at": decided_at and time_view(decided_at)}
         | {"due": due["state"], "due_on": due["on"], "statutory_due_on": due["statutory_on"]}
     )
+    if "outcome" in view:
+        row["outcome"] = view["outcome"]
     if case.collection:
         row["collection"] = case.collection
     return row

@@ -61,6 +61,8 @@ class Filters:
     stage: int | None = None
     """Only cases whose clock runs, and whose deadline has reached this stage (`workflow.deadlines`). Only worklists use
     this filter."""
+    with_delegated: bool = False
+    """With `handler`: also its own cases that another department handles now. Only worklists use this."""
     assignee: str | None = None
     """The account of the officer who has the case. Only worklists use this filter."""
     needs_call: bool = False

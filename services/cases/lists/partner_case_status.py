@@ -37,7 +37,7 @@ def list_filed(tx: Transaction, reference: str | None) -> CaseList:
     missing = list_missing(tx, case)
     if any(each.get("text") for each in missing):
         access_log.log_access(tx, case, access.HISTORY)
-    return {"items": [{**hide_ratings(tx, case_view(case, tx.catalogue)), "missing": missing}], "next": None}
+    return {"items": [{**hide_ratings(tx, case_view(tx, case)), "missing": missing}], "next": None}
 
 
 def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import fields
 from typing import Any, Final
 
 from sqlalchemy import text
@@ -18,6 +17,7 @@ from services.cases.casework import joint_case_file
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core.access_log import log_access
 from services.cases.core.authorization_sql import conflict_values, has_conflict
+from services.cases.core.case_columns import select_case
 from services.cases.core.clerk_reach import IN_REACH, bind_reach, remember_lookup
 from services.cases.core.holdings import named_people
 from services.cases.core.holdings.domain import make_person_text
@@ -31,7 +31,7 @@ from services.cases.rules import validation
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
-_COLUMNS: Final = ", ".join(field.name for field in fields(Case))
+_COLUMNS: Final = select_case()
 _VISIBLE: Final = (
     f"(CAST(:department AS text) IS NULL OR {in_department()} OR {in_department('handler')})"
     f" AND {in_area()} AND NOT {has_conflict()}"
@@ -103,9 +103,7 @@ def list_cases_of(
     shown = rows[:MAX_LIMIT]
     remember_lookup(tx.session, tx.actor, shown, tx.now)
     joint_views = joint_case_file.brief_views(tx, shown)
-    items: list[CaseRow] = [
-        {**case_view(case, tx.catalogue), "joint_case": joint_views.get(case.joint or "")} for case in shown
-    ]
+    items: list[CaseRow] = [{**case_view(tx, case), "joint_case": joint_views.get(case.joint or "")} for case in shown]
     found: FoundCases = {"items": items, "is_whole": len(rows) <= MAX_LIMIT}
     for case in shown:
         if case.number in naming:

@@ -83,7 +83,7 @@ def _row_view(tx: Transaction, rows: list[Case], scope: Scope, list_filters: Fil
     details = case_details.list_details(tx, finding, rows) if finding else {}
 
     def view(case: Case) -> CaseRow:
-        shown: CaseRow = {**case_view(case, tx.catalogue), "joint_case": joint_views.get(case.joint or "")}
+        shown: CaseRow = {**case_view(tx, case), "joint_case": joint_views.get(case.joint or "")}
         if case.number in named:
             shown["named"] = named[case.number]
         if case.number in details:

@@ -13,7 +13,7 @@ for staff must be added to them.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import lru_cache
 from hashlib import sha256
@@ -25,10 +25,11 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import Competence, department_values, find_competence, in_department, passes_rules
 from onehall.contracts.actors import Actor
-from onehall.contracts.collection import UNANNOUNCED
+from onehall.contracts.collection import TO_DISPATCH, UNANNOUNCED
 from onehall.contracts.regions import significant
 from services.cases.core import authorization_sql, clerk_reach
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
+from services.cases.core.case_columns import select_case
 from services.cases.core.region_filter import in_area
 from services.cases.core.texts import note_index
 from services.cases.core.transaction import Transaction
@@ -38,10 +39,10 @@ from services.cases.reports.findings import list_filter
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import DUE_SOON, OVERDUE
 from services.cases.rules.workflow.roles import is_staff
-from services.cases.rules.workflow.states import AWAITS_APPLICANT, ENDED, OPEN
+from services.cases.rules.workflow.states import AWAITS_APPLICANT, ENDED, OPEN, RESULT_UNDER_WAY
 
 MAX_NOTES: Final = 200
-_COLUMNS: Final = ", ".join(field.name for field in fields(Case))
+_COLUMNS: Final = select_case()
 
 
 def _listed(words: Sequence[str]) -> str:
@@ -60,12 +61,19 @@ conditions of the indexes `cases_unreached` and `cases_to_call`."""
 IN_APPLICANTS_STEP: Final = "in-applicants-step"
 """A state by which only worklists filter."""
 TO_PREPARE: Final = "to-prepare"
-"""Another such state: approved automatically, so that no officer has seen that there may be a paper to prepare."""
+"""Another such state: a paper has to be sent, or an automatic approval may have one, which no officer has seen."""
 # Where there is no paper, staff do nothing, so only time ends this. It also limits what is read of `cases_automatic`.
-MAY_NEED_PAPER: Final = f"""(
+_UNSEEN_PAPER: Final = f"""
     is_automatic AND number >= to_char(CAST(:today AS date) - 30, 'YYYYMMDD')
     AND collection = '{UNANNOUNCED}' AND delivered_by IS NULL AND reopened_at IS NULL
-    AND NOT EXISTS (SELECT FROM results WHERE results.number = cases.number AND results.status = 'revoked' OFFSET 0)
+"""
+# this is the condition of the index `cases_to_dispatch`
+_UNSENT_PAPER: Final = f"""
+    collection IN ({_listed(TO_DISPATCH)}) AND delivered_by IS NULL AND papers IS DISTINCT FROM '{RESULT_UNDER_WAY}'
+"""
+MAY_NEED_PAPER: Final = f"""(
+    ({_UNSEEN_PAPER} OR {_UNSENT_PAPER}) AND decision = 'approved'
+    AND EXISTS (SELECT FROM results WHERE results.number = cases.number AND results.status = 'valid' OFFSET 0)
 )"""
 _STATES: Final = {
     TO_PREPARE: MAY_NEED_PAPER,
@@ -336,7 +344,10 @@ def _scope_conditions(
     if scope.department not in (None, filters.handler):
         return [part(own | {"handler": "handler"})]
     own.pop("department", None)
-    return [part(own | {"department": "handler"}, "handler IS NULL"), part(own | {"handler": "handler"})]
+    parts = [part(own | {"department": "handler"}, "handler IS NULL"), part(own | {"handler": "handler"})]
+    if filters.with_delegated:
+        parts.append(part(own | {"department": "handler"}, "handler IS NOT NULL"))
+    return parts
 
 
 def _conditions(scope: Scope, filters: Filters, after: str | None) -> tuple[list[str], dict[str, Any]]:

@@ -21,6 +21,7 @@ from services.cases.casework.consultations.store import FOR_ME
 from services.cases.casework.erasure import queries as erasures
 from services.cases.casework.erasure.store import HAS_REQUEST
 from services.cases.casework.second_officer_confirmation.queries import list_waiting
+from services.cases.city.cross_region.offices import describe_offices
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
 from services.cases.core.handling import assignable_officers, staff_departure
 from services.cases.core.region_filter import area_of, in_area
@@ -51,6 +52,8 @@ NOT_OPEN: Final = (TO_PREPARE, TO_CHECK, TO_CONFIRM, TO_ERASE, OPINIONS, DONE)
 """The filters that list more than open cases of the department. Nobody can be assigned to these."""
 FILTERS: Final = (ALL, MINE, FREE, PASSED, WAITING, TO_CALL, ESCALATED, *NOT_OPEN)
 MAX_COUNTED: Final = 100
+_LATE: Final = (PASSED, ESCALATED)
+"""Here supervisors also see their cases that another department handles: only they can extend or recall them."""
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in states.OPEN)
 _AWAITING: Final = ", ".join(f"'{status}'" for status in states.AWAITING)
@@ -67,16 +70,20 @@ _COUNTED: Final = {
 }
 
 
-def _count_of(name: str, condition: str, inherits: bool) -> str:
+def _count_of(name: str, condition: str, inherits: bool, is_supervisor: bool) -> str:
     """Return the SQL statement that counts the cases for one filter of the worklist.
 
     It reads the indexes of open cases, and stops at `MAX_COUNTED`.
     """
     if name not in (TO_CALL, TO_PREPARE):
         condition = f"status IN ({_OPEN}) AND {condition}"
+    is_competent = _is_own("department", inherits)
+    is_handler = _is_own("handler", inherits)
+    parts = [f"{is_competent} AND handler IS NULL", is_handler]
+    if is_supervisor and name in _LATE:
+        parts.append(f"{is_competent} AND handler IS NOT NULL AND NOT ({is_handler})")
     found = " UNION ALL ".join(
-        f"(SELECT FROM cases WHERE {whose} AND {condition} AND {_VISIBLE} LIMIT :most)"
-        for whose in (f"{_is_own('department', inherits)} AND handler IS NULL", _is_own("handler", inherits))
+        f"(SELECT FROM cases WHERE {whose} AND {condition} AND {_VISIBLE} LIMIT :most)" for whose in parts
     )
     return f"SELECT '{name}' AS name, least(count(*), :most) AS count FROM ({found}) AS found"  # noqa: S608
 
@@ -112,7 +119,7 @@ def _page_extras(*, is_supervisor: bool, inherits: bool) -> CombinedQuery:
     """Return the query for what a page shows beside its list: how many cases are in the others, the colleagues, who the
     applicants of the listed cases are, and which documents they have provided."""
     counts = [
-        *(_count_of(name, condition, inherits) for name, condition in _COUNTED.items()),
+        *(_count_of(name, condition, inherits, is_supervisor) for name, condition in _COUNTED.items()),
         _count_requests(TO_CHECK, "declaration_checks", "outcome IS NULL", inherits),
         _count_requests(TO_CONFIRM, "second_officer_requests", "ended_at IS NULL", inherits),
         _count_erasures(inherits),
@@ -146,7 +153,8 @@ def list_work(
     `shown` is one of `FILTERS`. `waiting` has cases that wait for the applicant, and `escalated` those that were
     escalated to the supervisors. `to-call` has those whose applicant a message has not reached, also closed ones
     (`casework.applicant_contact`). These are in the order of their deadlines.
-    `to-prepare` has automatic approvals whose collection is not announced, the newest first.
+    `to-prepare` has papers that must be sent, and automatic approvals whose collection is not announced, the newest
+    first.
     `to-erase` has the cases in which an erasure waits (`services.cases.casework.erasure`).
     `to-check` has approved cases with unchecked declarations (`services.cases.documents.declarations`), and
     `to-confirm` those for which an officer waits for a colleague
@@ -216,7 +224,8 @@ def list_numbers(tx: Transaction, among: Mapping[str, Any], limit: int) -> tuple
         raise InvalidInput(
             [validation.field_error("/shown", "enum", [each for each in FILTERS if each not in NOT_OPEN])]
         )
-    list_filters = _filters_for(tx, shown or ALL, assigned, among.get("sort"))
+    # only the department that handles a case can assign it
+    list_filters = replace(_filters_for(tx, shown or ALL, assigned, among.get("sort")), with_delegated=False)
     after = _position(list_filters, among.get("cursor"))
     keys = store.list_keys(tx.session, _scope(tx), list_filters, None, after, limit + 1, skip=0)
     listed = page(keys, limit, key=lambda key: key, view=lambda key: key.rpartition(" ")[2])
@@ -247,7 +256,7 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
 
     def view(case: Case) -> CaseRow:
         row: CaseRow = {
-            **case_view(case, tx.catalogue),
+            **case_view(tx, case),
             **assignable_officers.assigned_view(case, tx.actor, names),
             "applicant_label": labels.get(case.number),
             "lacking": len(checklists[case.number].lacking),
@@ -259,6 +268,10 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
             row["has_new_correction"] = True
         if case.number in licence_ends:
             row["licence_ends_on"] = licence_ends[case.number]
+        if case.handler and not tx.actor.works_for(case.handler, case.region, case.item):
+            row["helping_office"] = describe_offices(
+                tx.places, tx.catalogue, tx.item(case.item, case.item_version), case
+            )["helping"]
         if case.referral_reasons:
             row["referral_reasons"] = case.referral_reasons.split()
         return row
@@ -292,6 +305,7 @@ def _filters_for(tx: Transaction, shown: str, assigned: str | None, sort: str | 
         assignee=assigned,
         status=(*states.AWAITING, store.IN_APPLICANTS_STEP) if shown == WAITING else (),
         stage=stages.get(shown),
+        with_delegated=shown in _LATE and tx.actor.has_role(SUPERVISOR),
         needs_call=shown == TO_CALL,
         # cases of the same kind, whoever has them
         sort=LIMIT if shown in (*stages, WAITING, TO_CALL) else TURN,

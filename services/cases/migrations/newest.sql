@@ -56,6 +56,13 @@ CREATE FUNCTION has_plain_text(note text, details jsonb) RETURNS boolean
         ) IS TRUE;
     END $_$;
 
+CREATE FUNCTION last_day_of_case(text) RETURNS date
+    LANGUAGE plpgsql STABLE PARALLEL SAFE
+    AS $_$
+    BEGIN
+        RETURN (SELECT valid_until FROM results WHERE number = $1 AND status = 'valid');
+    END $_$;
+
 CREATE FUNCTION look_at_seal() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -165,6 +172,32 @@ CREATE FUNCTION reindex_holder() RETURNS trigger
             UPDATE case_holders SET made_by = '' WHERE number = NEW.number;
             RETURN NULL;
         END $$;
+
+CREATE FUNCTION result_state_of_case(text) RETURNS text
+    LANGUAGE plpgsql STABLE PARALLEL SAFE
+    AS $_$
+    DECLARE
+        newest record;
+    BEGIN
+        SELECT status, end_reason, holder, paper, valid_until INTO newest
+        FROM results WHERE number = $1 ORDER BY serial DESC LIMIT 1;
+        IF newest.status = 'superseded' THEN
+            RETURN 'replaced';
+        ELSIF newest.status = 'revoked' THEN
+            RETURN CASE newest.end_reason WHEN 'at-request' THEN 'cancelled' ELSE 'revoked' END;
+        ELSIF newest.valid_until IS NULL THEN
+            RETURN NULL;
+        END IF;
+        RETURN (
+            SELECT 'renewing' FROM cases JOIN results AS held ON held.number = split_part(cases.held_licence, '-', 1)
+            WHERE cases.applicant = newest.holder AND cases.held_licence IS NOT NULL AND cases.decision IS NULL
+                AND cases.status IN
+                    ('submitted', 'accepted', 'provisionally_accepted', 'correction_requested', 'suspended')
+                AND held.paper = newest.paper AND held.valid_until = newest.valid_until
+                AND (held.number = $1 OR held.status = 'superseded')
+            LIMIT 1
+        );
+    END $_$;
 
 CREATE FUNCTION township_of_case(text) RETURNS text
     LANGUAGE sql STABLE COST 1 PARALLEL SAFE
@@ -543,6 +576,11 @@ CREATE TABLE clerk_enquiries (
     clerk text NOT NULL,
     hall text,
     enquiries integer NOT NULL
+);
+
+CREATE TABLE closed_account_cases (
+    number text NOT NULL,
+    account text NOT NULL
 );
 
 CREATE TABLE companies (
@@ -1499,6 +1537,7 @@ CREATE TABLE results (
     valid_from date,
     shape text DEFAULT ''::text NOT NULL COLLATE pg_catalog."C",
     value_hashes text[],
+    region text NOT NULL,
     CONSTRAINT results_check1 CHECK (((status = 'valid'::text) = (ended_at IS NULL))),
     CONSTRAINT results_check2 CHECK (((form = 'decision'::text) OR (decision = 'approved'::text))),
     CONSTRAINT results_decision_check CHECK ((decision = ANY (ARRAY['approved'::text, 'refused'::text]))),
@@ -1760,7 +1799,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0179');
+INSERT INTO alembic_version VALUES ('0183');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1894,6 +1933,9 @@ ALTER TABLE ONLY city_versions
 
 ALTER TABLE ONLY clerk_enquiries
     ADD CONSTRAINT clerk_enquiries_pkey PRIMARY KEY (day, clerk);
+
+ALTER TABLE ONLY closed_account_cases
+    ADD CONSTRAINT closed_account_cases_pkey PRIMARY KEY (number);
 
 ALTER TABLE ONLY companies
     ADD CONSTRAINT companies_credit_code_key UNIQUE (credit_code);
@@ -2325,6 +2367,8 @@ CREATE INDEX case_reservations_of_officer ON case_reservations USING btree (offi
 
 CREATE INDEX case_staff_of_department ON case_staff USING btree (department, seen_at);
 
+CREATE INDEX cases_about_licences ON cases USING btree (applicant) WHERE ((held_licence IS NOT NULL) AND (decision IS NULL));
+
 CREATE INDEX cases_appointed ON cases USING btree (appointment_on) WHERE (appointment_on IS NOT NULL);
 
 CREATE INDEX cases_automatic ON cases USING btree (department, number) WHERE is_automatic;
@@ -2370,6 +2414,8 @@ CREATE INDEX cases_plain ON cases USING btree (number) WHERE ((form IS NOT NULL)
 CREATE INDEX cases_tentative ON cases USING btree (number) WHERE is_due_tentative;
 
 CREATE INDEX cases_to_call ON cases USING btree (department) WHERE (call_task = 'open'::text);
+
+CREATE INDEX cases_to_dispatch ON cases USING btree (department, number) WHERE ((collection = ANY (ARRAY['to-send'::text, 'post'::text])) AND (delivered_by IS NULL) AND (papers IS DISTINCT FROM 'result-under-way'::text));
 
 CREATE INDEX cases_unreached ON cases USING btree (department) WHERE (reach = ANY (ARRAY['unreached'::text, 'unnamed'::text]));
 
@@ -2476,6 +2522,8 @@ CREATE INDEX results_ending ON results USING btree (holder, valid_until) WHERE (
 CREATE INDEX results_held ON results USING btree (holder, issued_at DESC, id);
 
 CREATE INDEX results_numbers ON results USING gin (number_hashes) WITH (fastupdate=off) WHERE (number_hashes <> '{}'::text[]);
+
+CREATE INDEX results_of_office ON results USING btree (department, item, region) WHERE (decision = 'approved'::text);
 
 CREATE INDEX results_revoked ON results USING btree (item, number) WHERE (status = 'revoked'::text);
 
@@ -2606,6 +2654,9 @@ ALTER TABLE ONLY case_references
 
 ALTER TABLE ONLY cases
     ADD CONSTRAINT cases_joint_fkey FOREIGN KEY (joint) REFERENCES joint_cases(number);
+
+ALTER TABLE ONLY closed_account_cases
+    ADD CONSTRAINT closed_account_cases_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
 
 ALTER TABLE ONLY decision_grounds
     ADD CONSTRAINT decision_grounds_result_fkey FOREIGN KEY (result) REFERENCES results(id) ON DELETE CASCADE;

@@ -13,6 +13,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from onehall.contracts.events import DataViewed
 from services.cases.core import contact_details, store
+from services.cases.core.joint_parts import store as joint_cases
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import call_tasks, roles, states, undelivered_request_hold
@@ -40,7 +41,10 @@ def list_postal_addresses(tx: Transaction, numbers: Sequence[str], printer: Mapp
     """Return the postal addresses that belong to these cases, for letters that the officer `printer` prints now. The
     access log of each applicant names this officer."""
     require_sender(tx.actor, numbers)
-    cases = store.load_cases(tx.session, [number for number in numbers if is_case_number(number)])
+    valid = [number for number in numbers if is_case_number(number)]
+    first_parts = joint_cases.map_first_parts(tx.session, valid)
+    case_numbers = {number: first_parts.get(number, number) for number in valid}
+    cases = store.load_cases(tx.session, set(case_numbers.values()))
     found = {
         number: each.postal for number, each in contact_details.load(tx, list(cases.values())).items() if each.postal
     }
@@ -50,7 +54,7 @@ def list_postal_addresses(tx: Transaction, numbers: Sequence[str], printer: Mapp
     ]
     if data_accesses:
         record_all(tx.session, DataViewed, replace(tx.actor, department=printer["department"]), data_accesses, tx.now)
-    return found
+    return {asked: found[number] for asked, number in case_numbers.items() if number in found}
 
 
 def require_sender(actor: Actor, numbers: Collection[str]) -> None:

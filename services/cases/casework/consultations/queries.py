@@ -39,7 +39,7 @@ def get_request_form(tx: Transaction, number: str) -> dict[str, Any]:
         raise NotPermitted(ASK) if case.status in states.OPEN else ActionNotAllowed(ASK, case.status)
     known, latest = list_advisers(tx, case), latest_day(tx, case)
     return {
-        "case": case_view(case, tx.catalogue),
+        "case": case_view(tx, case),
         "day_unit": tx.item(case.item, case.item_version).procedure.unit,
         "colleagues": known.colleagues,
         "departments": known.departments,
@@ -111,7 +111,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
         rows,
         size,
         key=lambda row: f"{row[0].until} {row[0].id}",
-        view=lambda row: case_view(row[1], tx.catalogue) | {"opinion": _question_summary(row[0])},
+        view=lambda row: case_view(tx, row[1]) | {"opinion": _question_summary(row[0])},
     )
 
 

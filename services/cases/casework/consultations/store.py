@@ -13,6 +13,7 @@ from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import in_department
 from services.cases.casework.consultations.domain import ENDED, Opinion
 from services.cases.core.authorization_sql import is_unrelated
+from services.cases.core.case_columns import select_case
 from services.cases.core.region_filter import in_area
 from services.cases.core.texts import loader as text_loader
 from services.cases.core.texts import store as text_store
@@ -27,7 +28,7 @@ _SELECTED_AS: Final = {
     "answer": text_loader.ANSWER.select("opinion"),
 }
 _COLUMNS: Final = ", ".join(_SELECTED_AS.get(name, f"opinion.{name}") for name in _NAMES)
-_CASE: Final = ", ".join(f"cases.{field.name}" for field in fields(Case))
+_CASE: Final = select_case()
 _ADD = text(
     f"""
     INSERT INTO opinions ({", ".join(_NAMES)})

@@ -46,7 +46,7 @@ def get_erasures(tx: Transaction, number: str, name: str | None = None) -> Erasu
     own = [erasure for erasure in of_bundle if erasure.number == number]
     file_targets = [_describe_file(tx, target, of_bundle) for target in files]
     return Erasures(
-        case=case_view(case, tx.catalogue),
+        case=case_view(tx, case),
         targets=file_targets + _describe_texts(tx, case),
         erasures=_describe_erasures(tx, case, own, name),
     )
@@ -56,7 +56,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
     """List the department's cases in which an erasure waits. The caller has checked that the actor is an officer."""
     size = require_limit(limit)
     rows = store.list_waiting_cases(tx.session, tx.actor, decode(cursor, is_case_number) or "", size + 1)
-    return page(rows, size, key=lambda case: case.number, view=lambda case: case_view(case, tx.catalogue))
+    return page(rows, size, key=lambda case: case.number, view=lambda case: case_view(tx, case))
 
 
 def _describe_file(tx: Transaction, target: FileTarget, erasures: Sequence[Erasure]) -> TargetView:

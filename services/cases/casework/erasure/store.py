@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection
-from dataclasses import asdict, dataclass, fields
+from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Final
 
@@ -15,6 +15,7 @@ from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.responses.erasures import ErasurePlace, ErasureStatus
 from onehall.contracts.actors import Actor
 from services.cases.core.authorization_sql import conflict_values, has_conflict
+from services.cases.core.case_columns import select_case
 from services.cases.core.region_filter import area_of, in_area
 from services.cases.rules.workflow.case import Case
 
@@ -44,7 +45,7 @@ _KEEP_UPLOAD_KEY: Final = text(
 )
 _WAITING: Final = text(
     f"""
-    SELECT {", ".join(field.name for field in fields(Case))} FROM cases
+    SELECT {select_case()} FROM cases
     WHERE {HAS_REQUEST} AND {in_department("cases.department", "cases.region", "cases.item")}
         AND {in_area("cases.region")} AND NOT {has_conflict()} AND number > :after
     ORDER BY number LIMIT :most

@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Final
 
 from chassis.db import rate_limits
+from chassis.domain.case_outcome import RESULT_ENDS
 from chassis.domain.responses.cases import CaseView
 from chassis.util.timestamps import time_view
 from onehall.contracts import typed
@@ -14,16 +15,20 @@ from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.cases.casework.progress import store
 from services.cases.casework.progress.codes import PROGRESS_ASSISTANT, PROGRESS_IP, Access, Decoded, ProgressKeys
 from services.cases.casework.progress.views import lateness_view, progress_view, status_view
+from services.cases.city.cross_region.result_paper import describe_paper
 from services.cases.core import contact_details
 from services.cases.core import store as case_store
 from services.cases.core.beneficiary_name import list_masked_names
+from services.cases.core.joint_parts import store as joint_cases
 from services.cases.core.remedies import load_remedies
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import promise_view
+from services.cases.documents.requirements.loaders import count_missing
 from services.cases.documents.results.rate_limits import too_many
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import OVERDUE, answer_day
+from services.cases.rules.workflow.outcome import find_outcome
 from services.cases.rules.workflow.states import CLOSED, SUSPENDED
 
 _MAX_NUMBER_LENGTH: Final = 40
@@ -84,6 +89,16 @@ def _find(
     return too_many(exceeded) if exceeded else NotFound("progress")
 
 
+def list_for_messages(tx: Transaction, keys: ProgressKeys, numbers: Sequence[str]) -> dict[str, dict[str, Any]]:
+    """Return `list_standing` with codes. A joint case has the facts of its first part."""
+    found = with_codes(tx, keys, list_standing(tx, numbers))
+    unknown = [number for number in numbers if number not in found and is_case_number(number)]
+    if first_parts := joint_cases.map_first_parts(tx.session, unknown):
+        of_parts = with_codes(tx, keys, list_standing(tx, list(first_parts.values())))
+        found |= {joint: of_parts[number] for joint, number in first_parts.items()}
+    return found
+
+
 def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str, Any]]:
     """Map case numbers to their current status: the facts that messages about the cases need. Unknown numbers are left
     out.
@@ -99,7 +114,6 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
     cases = list(known.values())
     correction_requests = store.list_requests(tx.session, [case.number for case in cases if case.answer_by])
     appointments = store.list_appointments(tx, [case.number for case in cases if case.status == SUSPENDED])
-    ends, replaced = store.list_ends(tx.session, [case.number for case in cases if case.decision])
     late = {case.number: case for case in cases if case.clock_from and case.due_stage >= OVERDUE}
     officers = store.list_officers(tx.session, {case.assignee for case in late.values() if case.assignee})
     # an applicant's lists have the whole name; who reads an email or a letter over their shoulder learns a part of it
@@ -111,17 +125,19 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
     forms = case_store.load_readable_forms(tx, conditional)
     return {
         case.number: status_view(
+            tx.places,
             tx.catalogue,
             case,
             tx.item(case.item, case.item_version),
             correction_requests.get(case.number, ()),
-            ends.get(case.number),
+            case.valid_until,
             answer_day(case, tx.calendars.of(case.region), tx.now),
             appointments.get(case.number),
             forms.get(case.number),
         )
-        # nobody is asked to collect a certificate that another one has replaced
-        | ({"delivery": []} if case.number in replaced else {})
+        # nobody is asked to collect a result that has ended
+        | ({"delivery": []} if find_outcome(case, tx.now) in RESULT_ENDS else {})
+        | {"result_paper": describe_paper(tx.places, tx.catalogue, tx.item(case.item, case.item_version), case, tx.now)}
         | {"named": named.get(case.number), "helpers": helpers.get(case.number, {})}
         # the postal address itself is only for the officer who prints a letter
         | {"phone": own[case.number].mobile, "has_postal_address": bool(own[case.number].postal)}
@@ -156,7 +172,14 @@ def _progress_or_error(tx: Transaction, case: Case | ServiceError) -> dict[str, 
 def describe_progress(tx: Transaction, case: Case) -> dict[str, Any]:
     item = tx.item(case.item, case.item_version)
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
-    return progress_view(tx.catalogue, case, item, case_store.load_history(tx, case.number), promised)
+    progress = progress_view(tx.places, tx.catalogue, case, item, case_store.load_history(tx, case.number), promised)
+    if outcome := find_outcome(case, tx.now):
+        progress["outcome"] = outcome.value
+    progress["result_paper"] = describe_paper(tx.places, tx.catalogue, item, case, tx.now)
+    # not their names, because a document that only some people need would reveal an answer
+    if count_missing(tx, [case]):
+        progress["lacks_documents"] = True
+    return progress
 
 
 def code_for(tx: Transaction, keys: ProgressKeys, case: CaseView) -> str | None:

@@ -59,9 +59,9 @@ class ProgressEntrypoints(CasesBase):
 
     @rpc
     def list_standing(self, numbers: list[str]) -> dict[str, dict[str, Any]]:
-        """Map case numbers to their current status."""
+        """Map the numbers of cases and joint cases to their current status."""
         with self.transaction() as tx:
-            return queries.with_codes(tx, self._progress_keys(), queries.list_standing(tx, numbers))
+            return queries.list_for_messages(tx, self._progress_keys(), numbers)
 
     @rpc
     def renew_progress_code(self, number: str) -> dict[str, Any]:

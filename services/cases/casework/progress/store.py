@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import fields
-from datetime import date
 from typing import Any
 
 from sqlalchemy import (
@@ -29,7 +27,7 @@ from chassis.domain.text_placeholders import drop_placeholder
 from onehall.contracts.actors import COMPANY_PREFIX
 from services.cases.casework.progress.codes import Access
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME
-from services.cases.core.store import case_history, cases, metadata
+from services.cases.core.store import CASE_COLUMNS, case_history, cases, metadata
 from services.cases.core.texts import entries as entry_texts
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.store import document_in, is_unsent
@@ -45,7 +43,6 @@ progress_access = Table(
 )
 
 _ACCESS = (func.coalesce(progress_access.c.renewals, 0), func.coalesce(progress_access.c.is_open, literal(True)))
-_CASE = tuple(cases.c[field.name] for field in fields(Case))
 _JOINED = cases.outerjoin(progress_access)
 # a company's case has no code and no link, because they would still work for somebody who has left the company
 _ACCESS_OF = (
@@ -54,10 +51,6 @@ _ACCESS_OF = (
 )
 _LOAD_ACCESS = Prepared("progress_access_of_case", f"SELECT {_ACCESS_OF} WHERE number = :number")
 _LIST_ACCESS = Prepared("progress_access_of_cases", f"SELECT number, {_ACCESS_OF} WHERE number = ANY (:numbers)")
-_ENDS = text(
-    "SELECT number, valid_until, status <> 'valid' AS is_replaced FROM results"
-    " WHERE number = ANY (:numbers) AND (status = 'valid' OR end_reason = 'renewed') ORDER BY number, serial"
-)
 _SUSPENDED = text(
     f"SELECT DISTINCT ON (number) number, details, {entry_texts.select()} AS texts FROM case_history"  # noqa: S608
     " WHERE number = ANY (:numbers) AND event = 'case.suspended' ORDER BY number, sequence DESC"
@@ -82,7 +75,7 @@ def find(session: Session, numbers: Sequence[str]) -> list[tuple[Case, Access]]:
 
     The query also runs without any number, so that the time does not show whether there was one.
     """
-    statement = select(*_CASE, *_ACCESS).select_from(_JOINED).where(cases.c.number.in_(numbers))
+    statement = select(*CASE_COLUMNS, *_ACCESS).select_from(_JOINED).where(cases.c.number.in_(numbers))
     return [(Case(*row[:-2]), Access(*row[-2:])) for row in session.execute(statement)]
 
 
@@ -125,15 +118,6 @@ def list_appointments(tx: Transaction, numbers: Collection[str]) -> dict[str, di
         elif details.get("called_off"):
             appointments[row.number] = {"on": details["called_off"]}
     return appointments
-
-
-def list_ends(session: Session, numbers: Collection[str]) -> tuple[dict[str, date | None], set[str]]:
-    """Return the last valid day of the valid result of each case, and the cases whose certificate was replaced by that
-    of another case."""
-    rows = session.execute(_ENDS, {"numbers": list(numbers)}) if numbers else ()
-    ends = {row.number: row for row in rows}
-    replaced = {number for number, row in ends.items() if row.is_replaced}
-    return {number: row.valid_until for number, row in ends.items() if number not in replaced}, replaced
 
 
 def list_helpers(session: Session, numbers: Collection[str]) -> dict[str, dict[str, str]]:

@@ -14,6 +14,8 @@ from chassis.util.timestamps import time_view
 from onehall.contracts.collection import list_ways
 from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.city.cross_region.city_directory import Places
+from services.cases.city.cross_region.offices import describe_offices
 from services.cases.core.responsibility import Responsible
 from services.cases.rules.workflow import step_conditions
 from services.cases.rules.workflow.case import Case
@@ -29,7 +31,12 @@ notified."""
 
 
 def progress_view(
-    catalogue: Catalogue, case: Case, item: ServiceItem, history: Iterable[Any], promised: Mapping[str, Any]
+    places: Places,
+    catalogue: Catalogue,
+    case: Case,
+    item: ServiceItem,
+    history: Iterable[Any],
+    promised: Mapping[str, Any],
 ) -> dict[str, Any]:
     """Return the progress. `awaited` says who has to act next: `applicant`, `department`, or `nobody` after the end.
     `promised` is the deadline for the applicant."""
@@ -43,7 +50,7 @@ def progress_view(
         "item": case.item,
         "item_name": item.name,
         "department": case.department,
-        "department_name": _department_name(catalogue, case, item),
+        "department_name": describe_offices(places, catalogue, item, case)["competent"]["name"],
         "status": case.status,
         "decision": case.decision,
         **({"collection": case.collection} if case.collection else {}),
@@ -101,6 +108,7 @@ def encounters_view(
 
 
 def status_view(
+    places: Places,
     catalogue: Catalogue,
     case: Case,
     item: ServiceItem,
@@ -118,6 +126,7 @@ def status_view(
     that is still to come. Messages to staff are only sent while `assignee` or `handled_by` still has the case.
     """
     case = case.handed_over(catalogue.handovers.successors)
+    offices = describe_offices(places, catalogue, item, case)
     later = step_conditions.resolve(item.procedure, item.form, answers or {}).awaited_later(case.step, case.status)
     return {
         "status": case.status,
@@ -129,7 +138,8 @@ def status_view(
         **({"collection": case.collection} if case.collection else {}),
         "valid_until": valid_until.isoformat() if valid_until else None,
         "department": case.department,
-        "department_name": _department_name(catalogue, case, item),
+        "department_name": offices["competent"]["name"],
+        "office": (offices["helping"] or offices["competent"])["name"],
         "assignee": case.officer,
         "handled_by": case.handled_by,
         "appointment": appointment,
@@ -145,11 +155,6 @@ def lateness_view(case: Case, calendar: Calendar, now: datetime, officers: Mappi
     """
     late_days = count_days(calendar, case.due_on, day_of(now)) if case.due_on else 0
     return {"late_days": late_days, "officer": officers.get(case.assignee, "") if case.assignee else None}
-
-
-def _department_name(catalogue: Catalogue, case: Case, item: ServiceItem) -> dict[str, str]:
-    is_own = case.department == item.department
-    return (catalogue.authority_name(item) if is_own else catalogue.department_name(case.department)) or {}
 
 
 def _awaited(case: Case, item: ServiceItem) -> str:

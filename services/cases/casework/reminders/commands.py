@@ -4,15 +4,17 @@ cancelled."""
 from __future__ import annotations
 
 import uuid
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Final
 
 from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
+from chassis.domain.case_outcome import GRANTED
+from chassis.domain.responses.result_paper import READY
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
-from onehall.contracts.collection import NOTHING_TO_COLLECT
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.events import (
     AnswerDue,
@@ -36,6 +38,8 @@ from services.cases.documents.results.licences import family, pending_renewals, 
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.outcome import find_outcome
+from services.cases.rules.workflow.result_paper import locate_paper
 from services.cases.rules.workflow.states import AWAITING
 
 ANSWER: Final = "remind-answer"
@@ -66,7 +70,7 @@ def plan(tx: Transaction, case: Case, item: ServiceItem) -> None:
         _schedule_at(tx, ANSWER, case.number, case.answer_by - timedelta(days=ANSWER_DAYS))
     elif case.appointment_on is not None:
         _schedule_at(tx, APPOINTMENT, case.number, case.appointment_on - timedelta(days=APPOINTMENT_DAYS))
-    elif _is_waiting(case) and "counter" in item.procedure.delivery:
+    elif locate_paper(case, item.procedure) == READY:
         _schedule_at(tx, FETCHING, case.number, day_of(tx.now) + timedelta(days=FETCHING_DAYS))
 
 
@@ -144,7 +148,9 @@ def remind_of_unsent(tx: Transaction, due: Due) -> None:
 
 def remind_of_fetching(tx: Transaction, due: Due) -> None:
     case = cases.load_case(tx.session, due.key)
-    if case is not None and _is_waiting(case) and not results.is_over(tx.session, case.number):
+    if case is None or find_outcome(case, tx.now) not in GRANTED:
+        return
+    if locate_paper(case, tx.item(case.item, case.item_version).procedure) == READY:
         _notify(tx, ResultWaiting, case)
 
 
@@ -163,7 +169,9 @@ def remind_of_renewal(tx: Transaction, due: Due) -> None:
         # the item may be published again, and a new application may end without a certificate
         _schedule_at(tx, RENEWAL, due.key, today + _RECHECK_AFTER)
     else:
-        _notify_of_end(tx, case, result.valid_until, period.deadline if period else None)
+        _notify_of_end(
+            tx, replace(case, applicant=result.holder), result.valid_until, period.deadline if period else None
+        )
 
 
 def _notify_of_end(tx: Transaction, case: Case, last_day: date, deadline: date | None) -> None:
@@ -185,12 +193,6 @@ def _has_applied(tx: Transaction, result: Result) -> bool:
         return renewal_views.describe_state(tx, result)["is_renewal_pending"]
     item = family.find_renewal_item(tx.catalogue, result) or result.item
     return cases.has_open(tx.session, result.holder, item, result.document_number)
-
-
-def _is_waiting(case: Case) -> bool:
-    if case.collection in NOTHING_TO_COLLECT:
-        return False
-    return case.status == states.CLOSED and case.decision == "approved" and case.delivered_by is None
 
 
 def _schedule_at(tx: Transaction, name: str, key: str, day: date) -> None:

@@ -75,7 +75,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
         rows,
         size,
         key=lambda row: f"{row[0].asked_at.isoformat()} {row[0].number}",
-        view=lambda row: case_view(row[1], tx.catalogue) | {"request": _request_view(tx, row[1], row[0], names)},
+        view=lambda row: case_view(tx, row[1]) | {"request": _request_view(tx, row[1], row[0], names)},
     )
 
 

@@ -55,7 +55,7 @@ def undo_entry(tx: Transaction, number: str, sequence: int) -> CaseView:
     undone = after(tx, case, history, entry, actor)
     reminders.plan(tx, undone, tx.item(undone.item, undone.item_version))
     deadline_timers.schedule_next(tx, undone)
-    return case_view(undone, tx.catalogue)
+    return case_view(tx, undone)
 
 
 def _undo_delivery(tx: Transaction, case: Case, history: Sequence[Any], entry: Any, actor: Actor) -> Case:

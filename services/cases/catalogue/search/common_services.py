@@ -13,7 +13,7 @@ from typing import Final
 
 from chassis.util import yaml_files
 from services.cases.catalogue.cooperative_yield import sliced
-from services.cases.catalogue.search.intents import acts_in
+from services.cases.catalogue.search.intents import acts_asked_for, acts_in
 from services.cases.catalogue.search.query_coverage import content_of
 from services.cases.catalogue.search.searchable_texts import Entry
 
@@ -55,7 +55,7 @@ class CommonServices:
         for rule, covered in sorted(matches.items(), key=lambda match: -len(match[1])):
             rest = "".join(" " if index in covered else character for index, character in enumerate(query))
             # 公司改名字 is no person's change of name, even in a city that lacks the service for companies
-            if acts_in(rest) or _OTHER_INTENT.search(rest) or any(covered < other for other in matches.values()):
+            if acts_asked_for(rest) or _OTHER_INTENT.search(rest) or any(covered < other for other in matches.values()):
                 continue
             is_sure = len(content_of(rest)) < len(covered)
             positions = sorted(self._list_named(rule.name), key=lambda position: self._rank(position, query))

@@ -22,9 +22,9 @@ from typing import Final
 from chassis.util.chinese_scripts import to_simplified, to_traditional
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.search import fuzzy_match, query_coverage
-from services.cases.catalogue.search.intents import acts_in, variants_asked_for
+from services.cases.catalogue.search.intents import acts_asked_for, variants_asked_for
 from services.cases.catalogue.search.pinyin import INSIDE, Alike, match_pinyin
-from services.cases.catalogue.search.query_synonyms import pieces, respelled
+from services.cases.catalogue.search.query_synonyms import mentions_child, pieces, respelled
 from services.cases.catalogue.search.searchable_texts import Entry, Text
 from services.cases.catalogue.search.tokenizer import fold, fold_code, grams, is_chinese, without_question_words
 
@@ -75,6 +75,10 @@ class Found:
     """The share of the query that the first entry covers."""
     scores: Mapping[int, int] = field(default_factory=dict)
 
+    @property
+    def is_answered(self) -> bool:
+        return bool(self.positions) and self.positions[0] in self.answering
+
 
 @dataclass(frozen=True, slots=True)
 class _Read:
@@ -113,11 +117,17 @@ class Index:
         if not literal and (without_verb := _VERB.sub("", core)) != core:
             literal = self._written(without_verb, without_verb)
         read = _Read(literal, folded) if literal or only_literal else self._guess(query, folded, core)
-        acts = acts_in(folded)
+        acts = acts_asked_for(folded)
         shares = query_coverage.shares(read.text, self._of, read.scores)
         about = (position for position, share in shares.items() if share >= query_coverage.ENOUGH)
         answering = {position for position in about if acts <= self._entries[position].acts}
         scores = dict(self._weighted(read.scores, acts, variants_asked_for(folded)[0]))
+        if literal and not mentions_child(folded):
+            # 交医保 is in a service for newborns, but whoever means their child says so
+            for position in scores:
+                if self._entries[position].is_for_children:
+                    scores[position] = round(scores[position] * NOT_DONE)
+                    answering.discard(position)
         ranked = sorted(scores, key=lambda at: (-scores[at], self._entries[at].precedence, at))
         return Found(ranked, read.meant, answering, bool(literal), shares[ranked[0]] if ranked else 0.0, scores)
 

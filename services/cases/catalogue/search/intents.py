@@ -53,6 +53,11 @@ def acts_in(folded: str) -> frozenset[str]:
     return frozenset(act for act, words in _ACTS.items() if words.search(folded))
 
 
+def acts_asked_for(folded: str) -> frozenset[str]:
+    """A query may also name an act by an everyday verb, as in 改户口."""
+    return acts_in(folded) or variants_asked_for(folded)[0] & EVERY_ACT
+
+
 def variants_in(folded: str) -> frozenset[str]:
     if not _ANY_VARIANT.search(folded):
         return _NONE

@@ -16,6 +16,7 @@ from typing import Final
 from chassis.util import yaml_files
 from services.cases.catalogue.search.tokenizer import is_chinese, syllables, without_stop_words
 
+CHILD: Final = "child"
 _OLD_AGE: Final = re.compile("(?:[6-9][0-9]|[六七八九]十[一二三四五六七八九多几]?) ?(?:周?岁|了)")
 _UNIT: Final = re.compile("[0-9a-z]+|[^ 0-9a-z]")
 _MAX_UNITS: Final = 8
@@ -41,6 +42,14 @@ def pieces(folded: str) -> list[Piece]:
         found += [*_rest(text[rest : word.start()]), Piece(word[0], known[word[0]])]
         rest = word.end()
     return [*found, *_rest(text[rest:])]
+
+
+def mentions_child(folded: str) -> bool:
+    return any(piece.meaning in (CHILD, "birth") for piece in pieces(folded))
+
+
+def without_child(folded: str) -> str:
+    return " ".join(piece.text for piece in pieces(folded) if piece.meaning != CHILD)
 
 
 def respelled(folded: str) -> str:

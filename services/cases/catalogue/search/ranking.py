@@ -10,12 +10,15 @@ Synonyms are a list (`meanings.yaml`). A language model might find more, but eac
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import takewhile
 from typing import Final
 
 from services.cases.catalogue.search.common_services import CommonServices
 from services.cases.catalogue.search.index import Found, Index
+from services.cases.catalogue.search.intents import acts_asked_for
 from services.cases.catalogue.search.name_match import NAMED, OfficialNames
+from services.cases.catalogue.search.query_synonyms import mentions_child, without_child
 from services.cases.catalogue.search.searchable_texts import Entry
 from services.cases.catalogue.search.tokenizer import fold
 
@@ -41,6 +44,27 @@ class Ranking:
         self._common = CommonServices(services)
 
     def search(self, query: str) -> Found:
+        found = self._rank(query)
+        folded = fold(query)
+        acts = acts_asked_for(folded)
+        if not acts:
+            return found
+        if not found.is_answered and mentions_child(folded):
+            # a child's lost card is replaced like anybody's, and not by the service that issues its first one
+            general = self._rank(without_child(folded))
+            if general.is_answered:
+                found = general
+        return self._without_other_acts(found, acts) if found.is_answered else found
+
+    def _without_other_acts(self, found: Found, acts: frozenset[str]) -> Found:
+        """Leave out the services that do not do what was asked, such as issuing a card to somebody who has lost theirs.
+        The referrals behind the first service go too, because they would move to the top."""
+        referrals = list(takewhile(lambda at: at >= len(self._services), found.positions))
+        services = [at for at in found.positions if at < len(self._services)]
+        fitting = [at for at in services if at in found.answering or acts <= self._services[at].acts]
+        return replace(found, positions=[*referrals, *fitting])
+
+    def _rank(self, query: str) -> Found:
         """Return first a service with exactly this name, then a curated item or page that answers the query, then the
         services that it names or describes, and only then referrals and services that merely contain it."""
         folded = fold(query)

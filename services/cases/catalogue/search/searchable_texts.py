@@ -10,6 +10,7 @@ from typing import Any, Final
 from chassis.domain.service_referrals import ServiceReferral
 from services.cases.catalogue.search.intents import EVERY_ACT, acts_in, variants_in
 from services.cases.catalogue.search.item_synonyms import everyday_names, synonyms_of
+from services.cases.catalogue.search.query_synonyms import CHILD, pieces
 from services.cases.catalogue.search.situation_subjects import find_subjects
 from services.cases.catalogue.search.tokenizer import (
     fold,
@@ -86,6 +87,8 @@ class Entry:
     variants: frozenset[str] = frozenset()
     is_done_here: bool = False
     """Whether it is curated and leads to a form or page of this platform."""
+    is_for_children: bool = False
+    """Whether it is curated, and its name says that it is only for children."""
 
     @property
     def precedence(self) -> tuple[bool, int, int]:
@@ -126,6 +129,7 @@ def entry_of(description: Mapping[str, Any], siblings: Iterable[Mapping[str, Any
         ),
         is_curated=is_curated,
         is_done_here=is_curated,
+        is_for_children=is_curated and any(piece.meaning == CHILD for piece in pieces(name)),
         names=(name, *subject, *everyday_names(name), *(() if is_curated else words)),
         variants=variants_in(texts[0].folded),
     )

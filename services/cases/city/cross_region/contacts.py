@@ -9,7 +9,9 @@ from typing import Any, Final
 
 from chassis.domain.places import UNKNOWN, Contact, Hall
 from onehall.contracts.region_code import RegionCode
+from onehall.contracts.regions import is_within
 from onehall.contracts.telephones import telephone
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.rules.workflow.case import Case
 
@@ -34,17 +36,29 @@ def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
     return {"office": _contact_view(contact), "halls": [_hall_view(each) for each in halls[:_MAX_HALLS]]}
 
 
-def contacts_of_case(places: Places, case: Case, guide: Mapping[str, Any] | None = None) -> dict[str, Any]:
+def contacts_of_case(places: Places, case: Case, item: ServiceItem | None = None) -> dict[str, Any]:
     """Return the contacts of a case, as `contacts_of` does. `halls` are where the applicant collects the result.
 
     If a hall took the case for another region, the result is collected at that hall, because the paper documents go
-    back there, unless it has closed since. If the directory has no phone number, the service's `guide` supplies it.
+    back there, unless it has closed since. If the directory has no phone number, the item's guide supplies it,
+    unless a transfer has taken the case from the office that the guide describes.
     """
     found = contacts_of(places, case.handed_over(places.successors).department, case.region)
-    if guide and not found["office"]["phone"]:
-        found["office"]["phone"] = _find_guide_phone(guide)
+    if item and is_with_items_office(places, case, item) and not found["office"]["phone"]:
+        found["office"]["phone"] = _find_guide_phone(item.description.get("guide", {}))
     filed = places.halls.get(case.filed_hall or "")
     return found | {"halls": [_hall_view(filed)]} if filed and not filed.is_closed else found
+
+
+def is_with_items_office(places: Places, case: Case, item: ServiceItem) -> bool:
+    own = places.successors.current(item.department, item.region, item.code)
+    return (case.handed_over(places.successors).department, case.region) == (own, item.region)
+
+
+def is_collected_elsewhere(places: Places, case: Case) -> bool:
+    """Return whether a paper has to travel to the hall of another region, at which the case was filed."""
+    filed = places.halls.get(case.filed_hall or "")
+    return filed is not None and not filed.is_closed and not is_within(filed.region, case.region)
 
 
 def _find_guide_phone(guide: Mapping[str, Any]) -> str | None:

@@ -34,6 +34,7 @@ from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.outcome import find_outcome
 
 MAX_SHOWN: Final = 10
 
@@ -231,12 +232,14 @@ def _view(tx: Transaction, case: Case, found: Duplicate, answers: list[str]) -> 
     """Return what the reader may know about another case."""
     office = describe_office(tx, case)
     may_open = office["may_open"]
+    outcome = find_outcome(case, tx.now)
     return {
         "answers": answers,
         **office,
         "item_name": tx.catalogue.name_of(case.item) if may_open else None,
         "status": case.status if may_open else None,
         "decision": case.decision if may_open else None,
+        "outcome": outcome.value if outcome and may_open else None,
         "was_approved": found.was_approved if may_open else None,
         "submitted_at": time_view(case.submitted_at) if may_open else None,
         "valid_until": found.term.valid_until.isoformat() if may_open and found.term.valid_until else None,

@@ -20,6 +20,8 @@ PRINTED: Final = frozenset(
         warnings.PERIOD_OVER,
         warnings.FORM_MISSING,
         warnings.UNREAD_FORM,
+        warnings.DOCUMENT_MISSING,
+        warnings.DISPUTED,
         warnings.PHOTO_MISSING,
         warnings.NEGATIVE,
         warnings.SHORTENS_LICENCE,

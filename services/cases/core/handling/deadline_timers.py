@@ -11,7 +11,7 @@ from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import is_outdated, with_revision
 from services.cases.core import store
-from services.cases.core.handling import staff_notifications
+from services.cases.core.handling import staff_notifications, stopped_parts
 from services.cases.core.handling.staff_version_conflicts import versions_read
 from services.cases.core.locking_and_history import lock_for_actor, lock_or_reschedule
 from services.cases.core.transaction import Transaction
@@ -74,6 +74,7 @@ def pass_time(tx: Transaction, due: Due) -> Case | None:
     while change := automatic_changes.pass_time(case, tx.now, procedure=procedure, calendar=calendar, rules=tx.rules):
         store.save_change(tx, change)
         case = change.case
+    stopped_parts.follow_end(tx, before, case)
     since = datetime.fromisoformat(due.data[_SINCE]) if _SINCE in due.data else due.due_at
     staff_notifications.notify_escalation(tx, before, case, since)
     schedule_next(tx, case)

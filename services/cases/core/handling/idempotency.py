@@ -55,4 +55,4 @@ def current_view(tx: Transaction, number: str) -> CaseView:
     case = require_case(store.load_case(tx.session, number), number)
     if not (tx.actor.is_case_system or roles.is_staff(tx.actor) or roles.has_filed(tx.actor, case)):
         roles.require_visible(tx.actor, case)
-    return {**case_view(case, tx.catalogue), **assignable_officers.assignment_for_system(case, tx.actor)}
+    return {**case_view(tx, case), **assignable_officers.assignment_for_system(case, tx.actor)}

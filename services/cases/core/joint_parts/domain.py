@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from enum import StrEnum
 from typing import Final
 
 from onehall.contracts.actors import Actor
@@ -25,11 +26,21 @@ from services.cases.rules.workflow.states import CITIZEN, CLERK, ENDED, OFFICER,
 WAITING: Final = "waiting"
 NOT_BEGUN: Final = "not_begun"
 APPROVED: Final = "approved"
+TAKEN_BACK: Final = ("revoked", "cancelled")
 
 CORRECTED: Final = "part.corrected"
 PART_WITHDRAWN: Final = "part.withdrawn"
 """`CORRECTED` and `PART_WITHDRAWN` are entries in the history of a part that has no case yet. They are not sent as
 events, because events are about cases."""
+
+
+class JointOutcome(StrEnum):
+    """How a joint case has ended as a whole."""
+
+    APPROVED = "approved"
+    PARTLY_APPROVED = "partly_approved"
+    NOT_APPROVED = "not_approved"
+    WITHDRAWN = "withdrawn"
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +63,7 @@ class JointCase:
 class Part:
     """One part of a joint case. `case` is set when the part has begun.
 
-    Until then it waits for `needs`, unless it was withdrawn. `is_revoked` says that the result of its case is revoked.
+    Until then it waits for `needs`, unless it was withdrawn.
     """
 
     item: str
@@ -60,13 +71,13 @@ class Part:
     needs: tuple[str, ...]
     withdrawn_at: datetime | None
     case: Case | None
-    is_revoked: bool = False
     documents: Mapping[str, str] = field(default_factory=dict, compare=False)
     """The codes of its documents in the joint case, where they differ."""
 
     @property
     def is_approved(self) -> bool:
-        return self.case is not None and self.case.decision == APPROVED and not self.is_revoked
+        """A result that has expired or was replaced still counts for the parts that need it."""
+        return self.case is not None and self.case.decision == APPROVED and self.case.result_state not in TAKEN_BACK
 
     @property
     def is_held(self) -> bool:
@@ -126,6 +137,36 @@ def _progress_of(part: Part, needs: list[Progress]) -> Progress:
     if ended:
         return Progress(part, NOT_BEGUN, ended)
     return Progress(part, WAITING, tuple(each.part.item for each in needs if not each.part.is_approved))
+
+
+def find_joint_outcome(parts: Sequence[Progress]) -> JointOutcome | None:
+    """Return None while a part is open. Parts that the applicant has withdrawn do not count against the others."""
+    wanted = []
+    for each in parts:
+        if each.is_open:
+            return None
+        if each.state != WITHDRAWN:
+            wanted.append(each)
+    if all(each.state == NOT_BEGUN for each in wanted):
+        return JointOutcome.WITHDRAWN
+    approved = sum(each.part.is_approved for each in wanted)
+    if approved == len(wanted):
+        return JointOutcome.APPROVED
+    if approved:
+        return JointOutcome.PARTLY_APPROVED
+    return JointOutcome.NOT_APPROVED
+
+
+def list_stopped_by(parts: Sequence[Part], item: str) -> list[Part]:
+    """Return the parts that do not begin, and would still wait if the part `item` had not ended."""
+    by_item = {each.part.item: each for each in progress(parts)}
+
+    def find_causes(each: Progress) -> set[str]:
+        if each.state != NOT_BEGUN:
+            return {each.part.item}
+        return {cause for need in each.because for cause in find_causes(by_item[need])}
+
+    return [each.part for each in by_item.values() if each.state == NOT_BEGUN and find_causes(each) == {item}]
 
 
 def lost_basis(parts: Sequence[Part], number: str) -> tuple[str, ...]:

@@ -15,6 +15,7 @@ from chassis.db.database import Session
 from onehall.contracts.actors import Actor
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core.authorization_sql import Scope, joint_in_scope
+from services.cases.core.case_columns import FIELDS, select_case
 from services.cases.core.forms import loader as form_loader
 from services.cases.core.forms import store as form_store
 from services.cases.core.forms.store import Plain, part_key
@@ -36,8 +37,6 @@ class PendingPart(NamedTuple):
     """Documents whose originals the clerk at the counter has seen."""
 
 
-_CASE = [field.name for field in fields(Case)]
-_CASE_COLUMNS = ", ".join(f"c.{name} AS case_{name}" for name in _CASE)
 _JOINT = [field.name for field in fields(JointCase)]
 _JOINT_COLUMNS = ", ".join(_JOINT)
 
@@ -75,10 +74,7 @@ _LIST = text(
 )
 _PARTS = text(
     f"""
-    SELECT p.joint, p.item, p.item_version, p.needs, p.withdrawn_at, p.documents, {_CASE_COLUMNS},
-        coalesce((
-            SELECT status = 'revoked' FROM results WHERE number = c.number ORDER BY serial DESC LIMIT 1
-        ), false) AS is_revoked
+    SELECT p.joint, p.item, p.item_version, p.needs, p.withdrawn_at, p.documents, {select_case("c", "case_")}
     FROM joint_parts p LEFT JOIN cases c ON c.number = p.number
     WHERE p.joint = ANY(:numbers) ORDER BY p.joint, p.position
     """  # noqa: S608
@@ -124,6 +120,10 @@ _HELD = text(
 )
 _BEGIN = text("UPDATE joint_parts SET number = :number WHERE joint = :joint AND item = :item")
 _WITHDRAW = text("UPDATE joint_parts SET withdrawn_at = :at WHERE joint = :joint AND item = :item")
+_FIRST_PARTS = text(
+    "SELECT joint, min(number) AS number FROM joint_parts WHERE joint = ANY(:numbers) AND number IS NOT NULL"
+    " GROUP BY joint"
+)
 _NAMES = text("SELECT number, item FROM joint_cases WHERE number = ANY(:numbers)")
 
 
@@ -196,8 +196,8 @@ def parts_of(session: Session, numbers: Sequence[str]) -> dict[str, list[Part]]:
     found: dict[str, list[Part]] = {}
     for row in session.execute(_PARTS, {"numbers": list(numbers)}):
         columns = row._mapping
-        case = Case(*(columns[f"case_{name}"] for name in _CASE)) if row.case_number is not None else None
-        part = Part(row.item, row.item_version, tuple(row.needs), row.withdrawn_at, case, row.is_revoked, row.documents)
+        case = Case(*(columns[f"case_{name}"] for name in FIELDS)) if row.case_number is not None else None
+        part = Part(row.item, row.item_version, tuple(row.needs), row.withdrawn_at, case, row.documents)
         found.setdefault(row.joint, []).append(part)
     return found
 
@@ -287,3 +287,10 @@ def items_of(session: Session, numbers: Sequence[str]) -> dict[str, str]:
     if not numbers:
         return {}
     return {row.number: row.item for row in session.execute(_NAMES, {"numbers": list(numbers)})}
+
+
+def map_first_parts(session: Session, numbers: Sequence[str]) -> dict[str, str]:
+    """Map the numbers of joint cases to their first case, whose office and addresses serve messages about the whole."""
+    if not numbers:
+        return {}
+    return {row.joint: row.number for row in session.execute(_FIRST_PARTS, {"numbers": list(numbers)})}

@@ -24,9 +24,8 @@ _APPROVAL: Final = "SELECT FROM results r WHERE r.number = c.number AND r.decisi
 # What was once approved may have been paid. A refusal of somebody else frees the row for the one who is listed.
 _STATE: Final = f"""
     CASE WHEN c.status IN {OPEN} THEN 'with-officer'
-        WHEN c.decision = 'approved' AND 'revoked' IS DISTINCT FROM (
-            SELECT status FROM results r WHERE r.number = c.number ORDER BY serial DESC, id LIMIT 1
-        ) THEN 'granted'
+        WHEN c.decision = 'approved' AND (result_state_of_case(c.number) IN ('revoked', 'cancelled')) IS NOT TRUE
+            THEN 'granted'
         WHEN c.number IS NOT NULL AND EXISTS ({_APPROVAL} OFFSET 0) THEN 'revoked'
         WHEN c.decision = 'refused' AND c.applicant = o.account THEN 'refused'
         WHEN {_IS_CANCELLED} THEN 'cancelled'

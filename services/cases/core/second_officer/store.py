@@ -13,6 +13,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import department_values, in_department
 from services.cases.core.authorization_sql import conflict_values, has_conflict
+from services.cases.core.case_columns import select_case
 from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.second_officer.domain import ACTIONS, CONFIRMED, ENDED, Approval, Request
 from services.cases.core.texts import loader as text_loader
@@ -82,7 +83,7 @@ _CONFIRMED = Prepared(
     "second_officer_confirmed",
     "SELECT ended_at, asked_by FROM second_officer_requests WHERE number = :number AND outcome = 'confirmed'",
 )
-_CASE: Final = ", ".join(f"cases.{field.name}" for field in fields(Case))
+_CASE: Final = select_case()
 _LIST: Final = f"""
 SELECT {_COLUMNS}, {_CASE}
 FROM second_officer_requests AS request JOIN cases ON cases.number = request.number

@@ -1,24 +1,36 @@
-"""Remembers which enquiries belong to a closed account. No visit can reach them, so a clerk hands out their answers."""
+"""Remembers which cases belong to a closed account. No visit can reach them, so a clerk hands out their answers,
+and gives their certificates to a new account."""
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import Final
 
 from sqlalchemy import text
 
-from onehall.contracts.collection import ANSWER
 from services.cases.core.transaction import Transaction
-from services.cases.documents.applicant_identity import store
+from services.cases.rules.workflow.case import Case
 
-_UNCOLLECTED: Final = text(
-    "SELECT DISTINCT coalesce(joint, number) AS filing FROM cases"
-    " WHERE applicant = :account AND (decision IS NULL OR (collection = :answer AND delivered_by IS NULL))"
-    " ORDER BY filing"
+# also decided cases, because one may be reopened and answered again. A certificate may be from an earlier account
+_MARK: Final = text(
+    "INSERT INTO closed_account_cases (number, account) SELECT number, applicant FROM cases WHERE applicant = :account"
+    " UNION SELECT number, holder FROM results WHERE holder = :account"
+    " ON CONFLICT (number) DO UPDATE SET account = excluded.account"
 )
+_IS_CLOSED: Final = text(
+    "SELECT EXISTS (SELECT FROM closed_account_cases WHERE number = :number AND account = :account)"
+)
+_CLOSED_HOLDERS: Final = text("SELECT account FROM closed_account_cases WHERE number = ANY (:numbers)")
 
 
 def mark_closed(tx: Transaction, account: str) -> None:
-    for filing in tx.session.execute(_UNCOLLECTED, {"account": account, "answer": ANSWER}).scalars().all():
-        if record := store.lock(tx, filing):
-            record["closed_account"] = account
-            store.save(tx, filing, record)
+    tx.session.execute(_MARK, {"account": account})
+
+
+def is_of_closed_account(tx: Transaction, case: Case) -> bool:
+    return bool(tx.session.execute(_IS_CLOSED, {"number": case.number, "account": case.applicant}).scalar_one())
+
+
+def list_closed_holders(tx: Transaction, numbers: Collection[str]) -> set[str]:
+    """Return the closed accounts to which any of these cases, or their certificates, belong."""
+    return set(tx.session.scalars(_CLOSED_HOLDERS, {"numbers": list(numbers)}))

@@ -35,8 +35,6 @@ class FilerRecord(TypedDict):
     matches: list[list[str]]
     counter_contact: NotRequired[CounterContact]
     can_read_record: NotRequired[bool]
-    closed_account: NotRequired[str]
-    """The applicant's account, if it was closed while the case was open or its answer uncollected."""
 
 
 def save(tx: Transaction, number: str, record: FilerRecord) -> None:

@@ -58,7 +58,8 @@ def require_target(tx: Transaction, target: object) -> UploadTarget:
     """Return the draft, case or joint case that `target` names.
 
     `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`. Raise `NotFound` unless the draft or case
-    belongs to the actor or to the person for whom they act. `{"result": number}` is the result file of a case.
+    belongs to the actor or to the person for whom they act. `{"result": number}` is the result file of a case, to
+    which a page adds `shown` (`result_file.differs_from_shown`).
     `{"number": number, "step": code}` is a step of a case, and `{"answer": number}` the answer to its open question.
     """
     match target:
@@ -71,13 +72,21 @@ def require_target(tx: Transaction, target: object) -> UploadTarget:
         case {"answer": str(number), **others} if not others:
             return _answer(tx, number)
         case {"result": number, **others} if not others:
-            case = result_file.lock_to_change(tx, number)
-            return UploadTarget(
-                tx.actor.subject, case.item, case.item_version, number=case.number, is_result=True, is_by_office=True
-            )
+            return _result(tx, number)
+        case {"result": number, "shown": str(shown), **others} if not others:
+            return _result(tx, number, shown)
         case {"number": str(number), "step": str(step), **others} if not others:
             return _step(tx, number, step)
     raise InvalidInput([{"pointer": "/target", "rule": "type", "value": "object"}])
+
+
+def _result(tx: Transaction, number: str, shown: str | None = None) -> UploadTarget:
+    case = result_file.lock_to_change(tx, number)
+    if shown is not None and result_file.differs_from_shown(tx, number, shown):
+        raise ActionNotAllowed("attach", case.status)
+    return UploadTarget(
+        tx.actor.subject, case.item, case.item_version, number=case.number, is_result=True, is_by_office=True
+    )
 
 
 def _step(tx: Transaction, number: str, code: str) -> UploadTarget:

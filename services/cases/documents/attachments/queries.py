@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Final
+
+from sqlalchemy import text
 
 from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts import access as access_terms
@@ -16,6 +18,13 @@ from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.attachments.views import to_check_view
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
+
+_TRANSFERRED: Final = text(
+    """
+    SELECT r.item, r.item_version FROM results r JOIN cases c USING (number)
+    WHERE r.holder = :holder AND c.applicant <> :holder AND (c.number = :number OR c.joint = :joint)
+    """
+)
 
 
 def get_upload(tx: Transaction, attachment_id: str, *, with_metadata: bool = False) -> dict[str, Any]:
@@ -32,7 +41,11 @@ def get_attachment(tx: Transaction, attachment_id: str, purpose: str | None = No
     Raise `ActionNotAllowed` if the file is unchecked or refused: nobody may read it then.
     """
     attachment = access.require(tx, attachment_id)
-    _require_reader(tx, attachment, purpose)
+    try:
+        _require_reader(tx, attachment, purpose)
+    except NotFound:
+        if not _is_photo_of_transferred(tx, attachment):
+            raise
     if tx.actor.is_silent and not _is_printed_photo(tx, attachment):
         # nobody knows what a scan shows: an ID card has an address, and a bank card an account
         require_usual_sign_in(tx.actor)
@@ -46,6 +59,17 @@ def _is_printed_photo(tx: Transaction, attachment: Attachment) -> bool:
     if case is None:
         return False
     return attachment.document == domain.printed_in(tx.item(case.item, case.item_version).description)
+
+
+def _is_photo_of_transferred(tx: Transaction, attachment: Attachment) -> bool:
+    """Somebody who has got a certificate without its case sees the photo on it, and no other file."""
+    if tx.actor.mandate is not None or not access.is_visible(tx, attachment):
+        return False
+    values = {"holder": tx.actor.subject, "number": attachment.number, "joint": attachment.joint}
+    for item, version in tx.session.execute(_TRANSFERRED, values):
+        if attachment.document == domain.printed_in(tx.item(item, version).description):
+            return True
+    return False
 
 
 def _require_reader(tx: Transaction, attachment: Attachment, purpose: str | None) -> None:

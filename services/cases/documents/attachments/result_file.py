@@ -49,6 +49,15 @@ def pending_in(files: Iterable[Attachment]) -> list[Attachment]:
     return [each for each in files if each.document == RESULT_DOCUMENT and each.status != domain.UPLOADING]
 
 
+def differs_from_shown(tx: Transaction, number: str, shown: str) -> bool:
+    """Return whether a colleague has changed the pending file since a page has shown it. An upload does not change the
+    case's version. `shown` is the file's id, or empty if the page had none."""
+    pending = pending_in(store.list_of_case(tx.session, tx.ciphers.files, number))
+    if not pending:
+        return bool(shown)
+    return pending[-1].id != shown and pending[-1].added_by != tx.actor.subject
+
+
 def remove_pending(tx: Transaction, number: str) -> None:
     """Remove the file that waits for the approval of a case, if there is one."""
     for each in pending_in(store.list_of_case(tx.session, tx.ciphers.files, lock_to_change(tx, number).number)):

@@ -40,7 +40,7 @@ def list_to_check(tx: Transaction, cursor: str | None, limit: int | None) -> dic
         rows,
         size,
         key=lambda row: f"{row[0].isoformat()} {row[1].number}",
-        view=lambda row: case_view(row[1], tx.catalogue) | {"check_by": row[0].isoformat(), "is_late": row[0] < today},
+        view=lambda row: case_view(tx, row[1]) | {"check_by": row[0].isoformat(), "is_late": row[0] < today},
     )
 
 

@@ -14,6 +14,7 @@ from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import department_values, in_department
 from onehall.contracts.actors import Actor
 from services.cases.core.authorization_sql import conflict_values, has_conflict
+from services.cases.core.case_columns import select_case
 from services.cases.core.region_filter import area_of, in_area
 from services.cases.documents.declarations.domain import Check, Declaration
 from services.cases.rules.workflow.case import Case
@@ -75,7 +76,7 @@ _SAVE_CHECK = text(
 _MOVE_CHECK = text("UPDATE declaration_checks SET due_on = :due_on WHERE number = :number")
 _DROP_CHECK = text("DELETE FROM declaration_checks WHERE number = :number")
 _TO_CHECK = f"""
-SELECT k.due_on, {", ".join(f"c.{field.name}" for field in fields(Case))}
+SELECT k.due_on, {select_case("c")}
 FROM declaration_checks AS k JOIN cases AS c ON c.number = k.number
 WHERE {in_department("k.department", "k.region", "c.item")}
     AND k.outcome IS NULL AND NOT {has_conflict("c")}%s

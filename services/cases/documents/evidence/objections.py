@@ -36,13 +36,20 @@ def describe(tx: Transaction, evidence: Evidence, content: Content) -> Disputabl
         raise NotPermitted(OBJECT)
     if not domain.can_dispute(evidence, content):
         raise ActionNotAllowed(OBJECT, evidence.status)
+    source = evidence.source if evidence.source_kind == domain.DEPARTMENT else ""
     return Disputable(
         evidence=view,
         name=views.document_kind_name(evidence.paper, tx.catalogue),
         number=_find_number(evidence, content, view),
         fields=_list_fields(view),
         is_restricted=content.is_for_one_case and not is_company(evidence.applicant),
+        source_department=_find_current(tx, source),
+        front_office=_find_current(tx, tx.front_office),
     )
+
+
+def _find_current(tx: Transaction, department: str) -> str | None:
+    return tx.places.successors.current(department, None) if department else None
 
 
 def save(tx: Transaction, evidence: Evidence, content: Content, fields: object, note: object) -> Disputable:

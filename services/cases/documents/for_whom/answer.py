@@ -84,6 +84,17 @@ def require_fitting(
         raise InvalidInput(errors)
 
 
+def list_account_errors(tx: Transaction, item: ServiceItem, for_whom: ForWhom) -> list[Fault]:
+    if for_whom.account or not question.requires_account(tx.catalogue, item):
+        return []
+    return [field_error(f"{_POINTER}/account/{member}", "required", True) for member in ("number", "holder")]
+
+
+def require_account(tx: Transaction, item: ServiceItem, for_whom: ForWhom) -> None:
+    if errors := list_account_errors(tx, item, for_whom):
+        raise InvalidInput(errors)
+
+
 def _can_be_in_form(tx: Transaction, item: ServiceItem, applicant: str, for_whom: ForWhom) -> bool:
     """A dead employee in the form would become the addressee of the company's result."""
     if is_company(applicant) and for_whom.relation is Relation.DECEASED:
@@ -120,6 +131,8 @@ def correct(tx: Transaction, item: ServiceItem, case: Case, sent: object) -> lis
     before = store.load(tx.session, tx.ciphers.for_whom, case.number)
     given = parse(_unmask(tx, sent, before))
     require_fitting(tx, item, case.applicant, form, given)
+    if before.account:
+        require_account(tx, item, given)
     after = replace(before, relation=given.relation, person=given.person, account=given.account)
     if after == before:
         return []

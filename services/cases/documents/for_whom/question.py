@@ -14,6 +14,7 @@ from chassis.domain.for_whom import CHOICE, SELF
 from chassis.domain.responses.for_whom import ForWhomQuestion
 from onehall.contracts.actors import Actor, is_company
 from services.cases.catalogue import applicant_facts as facts
+from services.cases.catalogue.form_library import list_benefits
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.for_whom.domain import ForWhom, Relation
 from services.cases.core.holdings.questions import list_account_questions
@@ -42,7 +43,10 @@ def find_question(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]
     has_account = asks_for_account(tx.catalogue, item)
     if not (choices or has_account):
         return None
-    return {"choices": choices, "has_account": has_account}
+    question: ForWhomQuestion = {"choices": choices, "has_account": has_account}
+    if requires_account(tx.catalogue, item):
+        question["requires_account"] = True
+    return question
 
 
 def add_implied(tx: Transaction, item: ServiceItem, for_whom: ForWhom) -> ForWhom:
@@ -81,12 +85,22 @@ def narrow_to_offer(question: ForWhomQuestion | None) -> ForWhomQuestion | None:
     """An offer is the applicant's own, so only the account is left to ask."""
     if question is None or not question["has_account"]:
         return None
-    return {"choices": [], "has_account": True}
+    return {**question, "choices": []}
 
 
 def asks_for_account(catalogue: Catalogue, item: ServiceItem) -> bool:
     services = _list_services(catalogue, item)
     return any(may_pay(catalogue, service) and not list_account_questions(service) for service in services)
+
+
+def requires_account(catalogue: Catalogue, item: ServiceItem) -> bool:
+    """The benefits of the ready-made forms are paid only by bank transfer. Other services may pay in cash or in kind,
+    or to somebody else, so pages only warn of an empty account there."""
+    for service in _list_services(catalogue, item):
+        is_transferred = service.result is not None and service.result.benefit in list_benefits()
+        if is_transferred and asks_for_account(catalogue, service):
+            return True
+    return False
 
 
 def takes_account(tx: Transaction, item: ServiceItem) -> bool:

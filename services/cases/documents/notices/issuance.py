@@ -62,7 +62,7 @@ def _compose(tx: Transaction, change: Change, note: str | None) -> NoticeContent
     return NoticeContent(
         department=case.department,
         issuer=name_on_results(tx.places, tx.catalogue, item, case.region, case.department),
-        phone=contacts_of_case(tx.places, case, item.description.get("guide"))["office"]["phone"],
+        phone=contacts_of_case(tx.places, case, item)["office"]["phone"],
         item_name=dict(item.name),
         applicant=names.company or _find_person(tx, case, names.filer),
         named=read_name(tx, names.named, item),

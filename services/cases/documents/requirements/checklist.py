@@ -146,6 +146,17 @@ class Checklist:
         return [code for code in self.due if code not in seen]
 
     @property
+    def unobtained(self) -> list[Line]:
+        """The required documents that staff do not have, although the applicant does not owe them: their source has
+        not answered, or was never asked."""
+        lines = []
+        for line in self.lines:
+            is_unasked = line.state is State.NOT_DUE and line.document.source == DEPARTMENT
+            if line.is_required and (is_unasked or line.state is State.ASKED_OF_SOURCE):
+                lines.append(line)
+        return lines
+
+    @property
     def lacking(self) -> list[str]:
         """What staff do not have of the documents that the applicant owes."""
         asked = [line for line in self.lines if line.state is State.ASKED_OF_SOURCE]

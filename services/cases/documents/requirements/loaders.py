@@ -28,7 +28,7 @@ from services.cases.documents.requirements.ways import Category, Facts, Visit
 from services.cases.rules import online_forms
 from services.cases.rules.workflow import correction_history
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import AWAITING, ENDED, OPEN
+from services.cases.rules.workflow.states import AWAITING, ENDED, OPEN, SUBMITTED
 
 _KEEP_LINES: Final = (Category.UPLOADED, Category.SEEN, Category.FETCHED)
 
@@ -162,6 +162,16 @@ def load_for_cases(tx: Transaction, listed: Sequence[Case], *, is_for_applicant:
     """Return the checklists by the numbers of their cases, as staff see them or as the applicants do. They say how
     documents are provided, but have no files, declarations or reasons to show."""
     return build_for_cases(tx, listed, _load_records(tx, listed), is_for_applicant=is_for_applicant)
+
+
+def count_missing(tx: Transaction, listed: Sequence[Case]) -> dict[str, int]:
+    """Return how many documents the applicants still have to hand in, by the numbers of the cases that lack any.
+
+    Only cases that staff have not answered yet count. Afterwards, staff say what they need.
+    """
+    submitted = [case for case in listed if case.status == SUBMITTED]
+    checklists = load_for_cases(tx, submitted, is_for_applicant=True) if submitted else {}
+    return {number: len(checklist.missing) for number, checklist in checklists.items() if checklist.missing}
 
 
 def _load_records(tx: Transaction, listed: Sequence[Case]) -> list[store.Row]:

@@ -28,9 +28,18 @@ def require_result(tx: Transaction, number: str, *, for_update: bool = False) ->
 
     Raise the same `NotFound` for an unknown case, somebody else's case, and a case without a decision. Raise
     `NotPermitted` for an answer that the actor may not read. A clerk's reading of an answer is counted.
+
+    For a later holder, the returned case has them as its applicant. It must not be saved.
     """
     load = cases.lock_case if for_update else cases.load_case
     case = load(tx.session, number) if is_case_number(number) else None
+    return require_result_of(tx, case, number)
+
+
+def require_result_of(tx: Transaction, case: Case | None, number: str) -> tuple[Case, Result, Content]:
+    """Do what `require_result` does, for a case that is loaded already."""
+    if case is not None and is_later_holder(tx, case):
+        case = replace(case, applicant=tx.actor.subject)
     if case is None or (not roles.roles_of(tx.actor, case) and tx.actor.program is None):
         raise NotFound("result", str(number)[:64])
     roles.require_visible(tx.actor, case)
@@ -43,6 +52,13 @@ def require_result(tx: Transaction, number: str, *, for_update: bool = False) ->
     _require_readable(tx, result, content)
     note_reading(tx, case, result, content)
     return case, result, content
+
+
+def is_later_holder(tx: Transaction, case: Case) -> bool:
+    """Return whether the actor has got the certificate of somebody's case, but not the case (`holder_transfer`)."""
+    if tx.actor.mandate is not None or roles.roles_of(tx.actor, case):
+        return False
+    return store.find_holder(tx.session, case.number) == tx.actor.subject != case.applicant
 
 
 def withhold(tx: Transaction, result: Result, content: Content) -> Content:

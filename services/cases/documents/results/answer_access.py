@@ -11,6 +11,7 @@ from onehall.contracts.record_access import RecordRefusal, find_record_refusal
 from services.cases.core.transaction import Transaction
 from services.cases.documents import counter_lookups
 from services.cases.documents.applicant_identity import store as filers
+from services.cases.documents.applicant_identity.closed_accounts import is_of_closed_account
 from services.cases.documents.attachments import result_file
 from services.cases.documents.results.domain import Content, Result
 from services.cases.rules.workflow import roles, states
@@ -74,8 +75,7 @@ def _find_clerks_refusal(tx: Transaction, case: Case) -> AnswerRefusal | None:
     """Outside a visit, a clerk reads an answer only to hand it out to somebody who has closed their account."""
     if states.CLERK not in roles.roles_of(tx.actor, case):
         return "no-visit"
-    filer = filers.load(tx, case.joint or case.number)
-    if filer is None or filer.get("closed_account") != case.applicant:
+    if not is_of_closed_account(tx, case):
         return "no-visit"
     return None if _is_being_collected(tx, case) else "counter-off"
 

@@ -9,7 +9,7 @@ from typing import Any, TypedDict
 
 from chassis.db import rate_limits
 from onehall.contracts import access
-from onehall.contracts.collection import ANSWER, WITHOUT_PAPER, list_ways
+from onehall.contracts.collection import ANSWER, TO_DISPATCH, WITHOUT_PAPER, list_ways
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.events import CaseDelivered, CaseResultRevoked
 from services.cases.catalogue.in_memory import LANGUAGES, ServiceItem
@@ -25,13 +25,13 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments.views import to_check_view
 from services.cases.documents.results import domain, download_store, issuance, official_seals
-from services.cases.documents.results.access import issuer_in, require_result
+from services.cases.documents.results.access import issuer_in, require_result, require_result_of
 from services.cases.documents.results.domain import Result
 from services.cases.documents.results.photos import photo_of
 from services.cases.documents.results.rate_limits import ResultKeys, too_many
 from services.cases.documents.results.views import printed_view
 from services.cases.rules import validation
-from services.cases.rules.case_number import filing_day
+from services.cases.rules.case_number import filing_day, is_case_number
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.permissions import Versions, require_version
@@ -97,7 +97,8 @@ def record_download(tx: Transaction, number: str, language: str, sha256: str, ma
         raise InvalidInput([Fault(pointer="/language", rule="enum", value=list(LANGUAGES))])
     if not _SHA256.fullmatch(sha256):
         raise InvalidInput([Fault(pointer="/sha256", rule="pattern", value=_SHA256.pattern)])
-    case, result, _ = require_result(tx, number, for_update=True)
+    filed = cases.lock_case(tx.session, number) if is_case_number(number) else None
+    case, result, _ = require_result_of(tx, filed, number)
     if result.id != made_of:
         raise ActionNotAllowed("download_result", domain.SUPERSEDED)
     _require_not_ended(result, tx.now)
@@ -121,7 +122,7 @@ def record_download(tx: Transaction, number: str, language: str, sha256: str, ma
     )
     # whoever has left a kiosk with a copy without the seal still waits for the result
     is_copy = by.channel == "kiosk" and official_seals.lacks_seal(tx, result, sha256)
-    if tx.actor.subject == case.applicant and not is_copy:
+    if filed and tx.actor.subject == filed.applicant and not is_copy:
         item = tx.item(case.item, case.item_version)
         _deliver_by_download(tx, case, item, result, is_file=is_file)
 
@@ -134,6 +135,8 @@ def _require_not_ended(result: Result, now: datetime) -> None:
 
 def _deliver_by_download(tx: Transaction, case: Case, item: ServiceItem, result: Result, *, is_file: bool) -> None:
     """Mark the case as delivered by the download, unless the document only describes a result on paper or in a file."""
+    if case.collection in TO_DISPATCH:
+        return
     delivery_method = "counter" if tx.actor.channel == "hall" else "download"
     is_by_document = result.form == domain.CERTIFICATE or result.decision == "refused"
     if case.collection:

@@ -156,7 +156,7 @@ class Result:
     valid_from: date | None = None
     """The first valid day, if the application or the officer has named one."""
     region: str = ""
-    """The region of the case, which says which office of the authority has issued the result. It is not stored here."""
+    """The region of the office that has issued it. A reopened case may have moved since."""
 
     @property
     def document_number(self) -> str:

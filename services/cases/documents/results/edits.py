@@ -17,6 +17,7 @@ from services.cases.documents.results.particulars import Payment, Period
 from services.cases.rules import validation
 
 POINTER: Final = "/result"
+PAYS_NOTHING: Final = "paysNothing"
 
 _FEN: Final = Decimal("0.01")
 _MAX_AMOUNT: Final = Decimal("9999999999.99")
@@ -31,6 +32,7 @@ def _describe_object(**properties: Mapping[str, Any]) -> dict[str, Any]:
 _SHAPE: Final = validation.SchemaValidator(
     _describe_object(
         digest=_TEXT,
+        shown_file=_TEXT,
         values={"type": "object"},
         emptied={"type": "array", "items": _TEXT},
         granted_line={"type": "string", "maxLength": MAX_LINE},
@@ -55,6 +57,8 @@ class Edits:
     concerns_nobody: bool = False
     valid_until: date | None = None
     checked: bool = False
+    shown_file: str | None = None
+    """The id of the result file that the officer's page has shown, or "" if it had none. A program sends nothing."""
 
 
 def make_fault(path: str, rule: str, value: object = True) -> Fault:
@@ -73,6 +77,7 @@ def read_edits(sent: Mapping[str, Any], proposed: Edits) -> Edits:
         proposed,
         values={**proposed.values, **sent.get("values", {})},
         emptied=tuple(sent.get("emptied", ())),
+        shown_file=sent.get("shown_file"),
         **{name: sent[name] for name in _FLAGS if name in sent},
     )
     if "granted_line" in sent:
@@ -98,8 +103,11 @@ def _read_day(text: str, faults: list[Fault]) -> date | None:
 def _read_payment(sent: Mapping[str, Any], faults: list[Fault]) -> Payment | None:
     if not any(sent.get(name) for name in ("amount", "first_month", "last_month")):
         return None
-    amount = Decimal(typed.amount(sent.get("amount", "")) or 0)
-    if not _FEN <= amount <= _MAX_AMOUNT or amount % _FEN:
+    figures = typed.amount(sent.get("amount", ""))
+    amount = Decimal(figures or 0)
+    if figures and amount == 0:
+        faults.append(make_fault("payment/amount", PAYS_NOTHING))
+    elif not _FEN <= amount <= _MAX_AMOUNT or amount % _FEN:
         faults.append(make_fault("payment/amount", "paymentAmount"))
     if "period" not in sent:
         faults.append(make_fault("payment/period", "paymentPeriod"))

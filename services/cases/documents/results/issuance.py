@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import uuid
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any, Final
@@ -9,8 +10,9 @@ from typing import Any, Final
 from chassis.db import job_scheduler
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
+from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.events import CaseReopened, ResultIssued
+from onehall.contracts.events import CaseReopened, CertificateRevoked, ResultIssued
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import find_granted_days
 from services.cases.core.grounds import store as grounds_store
@@ -30,6 +32,7 @@ from services.cases.documents.results import (
 )
 from services.cases.documents.results.composition import Draft, compose, find_grounds
 from services.cases.documents.results.domain import Result
+from services.cases.documents.results.edits import Edits, make_fault
 from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.licences.sameness import require_no_newer
 from services.cases.rules import validation
@@ -57,7 +60,7 @@ def reopen(tx: Transaction, item: ServiceItem, change: Change) -> Change:
     return replace(change, events=(change.case.event(CaseReopened, revoked=revoked, restored=revocation.restored),))
 
 
-def save(tx: Transaction, change: Change, draft: Draft, grounds: Grounds) -> None:
+def save(tx: Transaction, change: Change, draft: Draft, grounds: Grounds) -> Result:
     """Issue the result of a decision.
 
     Raise `InvalidInput` if the officer has to be asked which certificate is to be valid, or if it would lack answers.
@@ -70,6 +73,8 @@ def save(tx: Transaction, change: Change, draft: Draft, grounds: Grounds) -> Non
             [validation.field_error(f"/form/{validation.escaped(name)}", "required", True) for name in unanswered]
         )
     serial, has_file, has_many = store.load_next(tx.session, case.number, case.applicant, value_blind_index.MIN_RESULTS)
+    if is_granted:
+        _require_shown_file(tx, case, draft.entries.edits, has_file=has_file)
     file_sha256 = result_file.issue(tx, case.number, is_approved=is_granted) if has_file else None
     if is_granted:
         draft = _add_numbers(tx, draft)
@@ -103,6 +108,15 @@ def save(tx: Transaction, change: Change, draft: Draft, grounds: Grounds) -> Non
     official_seals.plan(tx, result)
     if has_many:
         value_blind_index.update(tx, result.holder)
+    return result
+
+
+def _require_shown_file(tx: Transaction, case: Case, edits: Edits | None, *, has_file: bool) -> None:
+    """Most approvals have no file, and cost no statement."""
+    if edits is None or edits.shown_file is None:
+        return
+    if (has_file or edits.shown_file) and result_file.differs_from_shown(tx, case.number, edits.shown_file):
+        raise InvalidInput([make_fault("digest", "draftChanged")])
 
 
 def _add_numbers(tx: Transaction, draft: Draft) -> Draft:
@@ -130,17 +144,21 @@ def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revoc
     if licences.lock_line(tx, item, case) and reason == domain.REOPENED:
         licences.require_last_of_line(tx, case)
     replaces = bool(declared.get("replaces_by"))
+    holder = store.find_holder(tx.session, case.number) or case.applicant
     if replaces:
         # before any row is locked, as in an approval. Otherwise a replaced certificate could be restored
         # while it is being revoked
-        succession_store.lock_certificates(tx.session, case.applicant, declared["code"])
+        succession_store.lock_certificates(tx.session, holder, declared["code"])
     revoked = store.revoke(tx.session, case.number, reason, tx.now)
+    if revoked and holder != case.applicant:
+        # the case's own event is addressed to the closed account
+        outbox.add(tx.session, CertificateRevoked(str(uuid.uuid4()), case.item, holder), sequence=1, actor=SYSTEM)
     if revoked and (predecessor := licences.restore(tx, item, case, revoked, reason)):
         require_no_newer(tx, item, revoked, predecessor)
         return _follow_restored(tx, predecessor)
     if not replaces or revoked is None or reason not in (domain.ERROR, domain.REOPENED):
         return Revocation(was_valid=revoked is not None)
-    held = succession_store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
+    held = succession_store.list_succession(tx.session, tx.ciphers.results, holder, declared["code"])
     # where the office grants the last day, it may have given fewer days on purpose
     keeps_day = "validity" in declared or "until" in find_granted_days(item.description)
     today = filing_day(tx.now)

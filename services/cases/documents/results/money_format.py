@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from onehall.contracts import typed, typed_forms
-from services.cases.catalogue.result_fields import granted_in, is_amount, select_amounts
+from services.cases.catalogue.result_fields import AT_MOST, Fields, granted_in, is_amount, select_amounts
 
 _TO_THE_FEN: Final = re.compile(r"-?[0-9]+(?:\.[0-9]{1,2}0*)?")
 
@@ -16,6 +16,16 @@ _TO_THE_FEN: Final = re.compile(r"-?[0-9]+(?:\.[0-9]{1,2}0*)?")
 def list_amounts(description: Mapping[str, Any]) -> list[str]:
     """Return the granted amounts. One in the application is a claim, and not what is paid."""
     return select_amounts(granted_in(description))
+
+
+def find_paid_amounts(fields: Fields, granted: Mapping[str, Any]) -> dict[str, Decimal]:
+    """Return the granted amounts that may be the payment, by the names of their `fields`. If the application limits
+    some, it is those: another one may be a total of costs, or the applicant's own share."""
+    amounts = {}
+    for name in select_amounts(fields):
+        if (amount := number_in(granted.get(name))) is not None:
+            amounts[name] = amount
+    return {name: amount for name, amount in amounts.items() if fields[name].get(AT_MOST)} or amounts
 
 
 def normalized(field: Mapping[str, Any], value: Any) -> Any:

@@ -7,10 +7,13 @@ from datetime import date, datetime
 from typing import Any, Final
 
 from chassis.db.database import Session
+from chassis.domain.responses.cases import HeldCertificate
+from chassis.domain.responses.result_paper import READY
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import access
 from services.cases.catalogue.amendment_services import amendments_of
 from services.cases.catalogue.item_result import ACTS_ON_HELD
+from services.cases.city.cross_region.result_paper import describe_paper
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.beneficiary_name import list_named
@@ -28,7 +31,7 @@ from services.cases.documents.results import (
     store,
     value_grounds,
 )
-from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result, withhold
+from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result_of, withhold
 from services.cases.documents.results.answer_access import find_answer_refusal, is_clerks_lookup
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.licences import family, renewal_views
@@ -39,9 +42,10 @@ from services.cases.documents.results.views import (
     download_view,
     granted_fields,
     result_view,
+    title_view,
     to_fetch_view,
 )
-from services.cases.rules.case_number import filing_day
+from services.cases.rules.case_number import filing_day, is_case_number
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
 
@@ -145,7 +149,8 @@ def _is_renewal_offered(tx: Transaction, result: Result, content: Content) -> bo
 
 def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
     """Return the result of a case that the reader may see, with its content and its downloads. The access is logged."""
-    case, result, content = require_result(tx, number)
+    filed = cases.load_case(tx.session, number) if is_case_number(number) else None
+    case, result, content = require_result_of(tx, filed, number)
     access_log.log_access(tx, case, access.RESULT, purpose)
     item = tx.item(case.item, case.item_version)
     return _view(tx, result, content, filing_day(tx.now)) | {
@@ -155,6 +160,7 @@ def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict
         "photo": shown_photo(tx, result, item),
         **({"remedy": content.remedy} if content.remedy else {}),
         **_describe_closed_account(tx, case, content),
+        **({} if case is filed else {"is_without_case": True}),
         "delivered_by": case.delivered_by,
         "seal": official_seals.seal_view(tx, result, for_staff=roles.is_competent(tx.actor, case)),
         "downloads": [download_view(row) for row in download_store.list_downloads(tx.session, result.id, MAX_SHOWN)],
@@ -202,6 +208,22 @@ def list_certificates(
     return shown | {"to_fetch": _to_fetch(tx) if before is None else []}
 
 
+def list_valid_certificates(tx: Transaction) -> list[HeldCertificate]:
+    """Return what the reader would lose sight of by closing their account."""
+    require_holder(tx.actor)
+    held = store.list_valid(tx.session, tx.ciphers.results, tx.actor.subject, filing_day(tx.now), MAX_SHOWN)
+    return [describe_held(tx, result, content) for result, content in held]
+
+
+def describe_held(tx: Transaction, result: Result, content: Content) -> HeldCertificate:
+    return HeldCertificate(
+        case=result.number,
+        number=result.document_number,
+        name=title_view(result, content, tx.item(result.item, result.item_version))["name"],
+        valid_until=result.valid_until.isoformat() if result.valid_until else None,
+    )
+
+
 def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[str, Any]:
     item = tx.item(result.item, result.item_version)
     view = result_view(result, withhold(tx, result, content), item, day, issuer_in(tx, result, item))
@@ -215,10 +237,16 @@ def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[
 def _to_fetch(tx: Transaction) -> list[dict[str, Any]]:
     waiting = cases.load_cases(tx.session, store.list_to_fetch(tx.session, tx.actor.subject, MAX_HELD)).values()
     newest = sorted(waiting, key=lambda case: case.number, reverse=True)
-    offered = [(case, tx.item(case.item, case.item_version)) for case in newest]
-    shown = [(case, item) for case, item in offered if "counter" in item.procedure.delivery]
-    named = list_named(tx, [case.number for case, _ in shown])
-    return [to_fetch_view(case, item, tx.places) | {"named": named.get(case.number)} for case, item in shown]
+    named = list_named(tx, [case.number for case in newest])
+    ready = []
+    for case in newest:
+        item = tx.item(case.item, case.item_version)
+        paper = describe_paper(tx.places, tx.catalogue, item, case, tx.now)
+        if paper and paper["state"] == READY:
+            ready.append(
+                to_fetch_view(case, item, tx.places) | {"named": named.get(case.number), "place": paper["place"]}
+            )
+    return ready
 
 
 def get_certificate(tx: Transaction, number: str) -> dict[str, Any]:

@@ -11,6 +11,7 @@ from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.documents.results import (
     backfill,
     commands,
+    holder_transfer,
     newer_certificate,
     official_seals,
     photos,
@@ -23,6 +24,8 @@ class ResultEntrypoints(CasesBase):
     get_result = rpc_in_transaction(queries.get_result)
     list_certificates = rpc_in_transaction(queries.list_certificates)
     get_certificate = rpc_in_transaction(queries.get_certificate)
+    find_earlier_certificates = rpc_in_transaction(holder_transfer.find_earlier_certificates)
+    transfer_certificate = rpc_in_transaction(holder_transfer.transfer_certificate)
     get_newer_certificate = rpc_in_transaction(newer_certificate.get_newer)
 
     @rpc

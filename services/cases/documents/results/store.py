@@ -23,12 +23,11 @@ from services.cases.core.grounds import store as grounds_store
 from services.cases.documents.results.domain import LOST, Content, Result
 from services.cases.documents.results.particulars import Particulars
 
-NAMES = tuple(field.name for field in fields(Result) if field.name != "region")
+NAMES = tuple(field.name for field in fields(Result))
 COLUMNS = ", ".join(
     (
         "CAST(id AS text) AS id",
         *NAMES[1:],
-        "(SELECT region FROM cases WHERE cases.number = results.number) AS region",
         "(SELECT content FROM decision_grounds WHERE result = results.id) AS grounds",
     )
 )
@@ -94,7 +93,7 @@ _ALL_VALID = text(
     """  # noqa: S608
 )
 _IS_REVOKED = text("SELECT status = 'revoked' FROM results WHERE number = :number ORDER BY serial DESC LIMIT 1")
-_IS_OVER = text("SELECT status <> 'valid' FROM results WHERE number = :number ORDER BY serial DESC LIMIT 1")
+_HOLDER = text("SELECT holder FROM results WHERE number = :number ORDER BY serial DESC LIMIT 1")
 _ENDED = text(
     "SELECT CAST(id AS text) FROM results WHERE id = ANY(CAST(:ids AS uuid[])) AND status IN ('revoked', 'superseded')"
 )
@@ -111,13 +110,12 @@ _OWN = text(
     f"SELECT {COLUMNS}, content FROM results"  # noqa: S608
     " WHERE holder = :holder AND number = :number AND serial = :serial AND form = 'certificate'"
 )
-# if the result is sent to the hall where the case was filed, it can be collected only after it has arrived there
+# `collection` only narrows the search, and `locate_paper` decides
 _TO_FETCH = text(
     """
     SELECT number FROM results JOIN cases USING (number)
     WHERE results.holder = :holder AND results.form = 'decision' AND results.decision = 'approved'
         AND results.status = 'valid' AND cases.status = 'closed' AND cases.delivered_by IS NULL
-        AND (cases.papers IS NULL OR cases.papers = 'result-at-hall')
         AND (cases.collection IS NULL OR cases.collection = 'ready')
     ORDER BY results.issued_at DESC, number DESC LIMIT :most
     """
@@ -225,9 +223,9 @@ def is_revoked(session: Session, number: str) -> bool:
     return bool(session.execute(_IS_REVOKED, {"number": number}).scalar())
 
 
-def is_over(session: Session, number: str) -> bool:
-    """Return whether the result of the last decision was revoked or replaced."""
-    return bool(session.execute(_IS_OVER, {"number": number}).scalar())
+def find_holder(session: Session, number: str) -> str | None:
+    """Return who has the result of the last decision. That is the applicant, unless a clerk has transferred it."""
+    return session.execute(_HOLDER, {"number": number}).scalar()
 
 
 def list_ended(session: Session, ids: Sequence[str]) -> set[str]:

@@ -43,7 +43,7 @@ _LOCK_CERTIFICATES = text(
 # a replaced certificate whose declaration was found untrue may still be stored as superseded
 _SUCCESSION = text(
     f"""
-    SELECT CAST(r.id AS text) AS id, {", ".join(f"r.{name}" for name in store.NAMES[1:])}, c.region,
+    SELECT CAST(r.id AS text) AS id, {", ".join(f"r.{name}" for name in store.NAMES[1:])},
         (SELECT content FROM decision_grounds WHERE result = r.id), r.content,
         coalesce(r.preferred_at, j.submitted_at, c.submitted_at) AS since,
         CAST(r.replaced_by AS text) AS replaced_by,

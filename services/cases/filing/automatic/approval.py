@@ -37,7 +37,7 @@ def approve_or_refer(tx: Transaction, case: Case, facts: Facts, *, wants_officer
     so that switching it off also covers forms that were begun."""
     rule = tx.catalogue.get(case.item).automatic
     if rule is None:
-        return case_view(case, tx.catalogue)
+        return case_view(tx, case)
     subject = load_subject(tx, case.number)
     # this lock comes before all reads of other cases, so that one of two simultaneous filings sees the other
     lock_holder(tx, find_holder(tx, case, subject))
@@ -57,7 +57,7 @@ def approve_or_refer(tx: Transaction, case: Case, facts: Facts, *, wants_officer
         log.exception("the automatic approval of case %s failed, so it goes to an officer", case.number)
         reasons = ["error", *listing.reasons]
     cases.save_referral(tx.session, case.number, reasons)
-    return case_view(case, tx.catalogue)
+    return case_view(tx, case)
 
 
 def _approve(tx: Transaction, case: Case, granted: Mapping[str, Any], grounds: Grounds) -> CaseView:

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
-from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.question_kinds import as_meant
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.questions import ROW_ID, Form, Question, cell_key
@@ -30,13 +29,18 @@ def require_object(changes: object) -> dict[str, Any]:
 
 
 def split(
-    changes: Mapping[str, Any], validator: FormValidator, draft: Draft, base: int, save: SaveId | None
+    changes: Mapping[str, Any],
+    validator: FormValidator,
+    draft: Draft,
+    base: int,
+    save: SaveId | None,
+    beside_form: Collection[str] = (),
 ) -> dict[str, Any]:
     """Return the changes by the keys of entries, in their canonical spelling. Computed values are left out, so a client
     can send back a form that it has read and changed. Raise `InvalidInput` for what has no place in the form."""
     form = validator.form
     validation.require_storable(changes, "/form", validator.max_bytes)
-    if errors := [error for key, value in changes.items() for error in _errors(form, draft, key, value)]:
+    if errors := [error for key, value in changes.items() for error in _errors(form, beside_form, key, value)]:
         raise InvalidInput(errors[: validation.MAX_ERRORS])
     values: dict[str, Any] = {}
     for key, value in changes.items():
@@ -60,8 +64,8 @@ def require_within_limits(draft: Draft, before: Draft, validator: FormValidator)
     validation.require_storable(draft.form, "/form", validator.max_bytes)
 
 
-def _errors(form: Form, draft: Draft, key: str, value: object) -> Iterator[Fault]:
-    if key in for_whom_fields.FIELDS and draft.asks_for_whom:
+def _errors(form: Form, beside_form: Collection[str], key: str, value: object) -> Iterator[Fault]:
+    if key in beside_form:
         if not isinstance(value, str | None):
             yield field_error(f"/form/{key}", "type", "string")
         return

@@ -7,7 +7,7 @@ import uuid
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from chassis.db import job_scheduler
 from chassis.db.database import Session
@@ -23,6 +23,7 @@ from onehall.contracts.events import DraftExpired, DraftExpiring, DraftItemWithd
 from services.cases.catalogue.applicant_facts import CERTIFICATE, SOURCES, Known
 from services.cases.core import access_log, draft_access, handler_id_masking
 from services.cases.core.route_check import require_route
+from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
@@ -30,6 +31,7 @@ from services.cases.documents.prefilling.queries import identify_subject, known_
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import (
     bank_accounts,
+    contributors,
     domain,
     for_whom,
     licence_prefill,
@@ -93,12 +95,13 @@ def save_draft(
         for stored in (draft.answers, {name: entry.before for name, entry in draft.entries.items()}):
             values = handler_id_masking.unmask(masked, values, stored)
     known = draft.revision if base is None else base
-    values = split(values, validator, draft, known, save_id)
+    values = split(values, validator, draft, known, save_id, for_whom.list_fields(tx, offered, draft))
     if is_strict and domain.has_unseen_changes(draft, known, save_id):
         raise DraftChanged(draft.id, draft.revision)
     merge = domain.merge(draft, values, known, channel=applicant.channel, at=tx.now, sources=filled, save=save_id)
     require_ids_of_edited_rows(tx, offered, require_object(changes), draft, merge.draft)
-    saved = prefills.record(draft, merge.draft, filled)
+    saved = contributors.record(applicant, draft, merge.draft)
+    saved = prefills.record(draft, saved, filled)
     saved = for_whom.follow_choice(tx, offered, draft, saved)
     saved = licence_prefill.follow_choice(tx, offered, draft, saved)
     saved = prefills.drop_unfitting(tx, offered, draft, saved, values.keys() - filled.keys())
@@ -189,6 +192,7 @@ def _begin(
     if draft_count >= max_drafts:
         raise TooManyDrafts(max_drafts)
     draft = domain.begun(known, applicant.subject, offered.code, offered.version, channel=applicant.channel, at=tx.now)
+    draft = replace(draft, begun_by=contributors.identify(applicant))
     return (
         replace(draft, members=domain.Members.only(applicant.member).with_role(account)) if applicant.member else draft
     )
@@ -273,6 +277,7 @@ def lock_application(tx: Transaction, draft_id: str, options: FilingOptions) -> 
     return replace(
         sent,
         draft=draft.id,
+        contributors=contributors.describe(tx.actor, draft),
         item_version=draft.item_version,
         documents=None,
         consents=sent.consents or None,
@@ -280,21 +285,31 @@ def lock_application(tx: Transaction, draft_id: str, options: FilingOptions) -> 
     )
 
 
-def reserve_for_filing(session: Session, key: str | None, applicant: str, revision: int | None) -> str | None:
-    """Return the idempotency key of a form as the id of a draft, or None if it cannot be one.
+class Reserved(NamedTuple):
+    """The id of the draft that a filing may come from, and what the history says about those who have worked on it."""
+
+    draft: str | None
+    contributors: Mapping[str, Any]
+
+
+def reserve_for_filing(tx: Transaction, filing: Filing, revision: int | None) -> Reserved:
+    """Take the idempotency key of a form as the id of a draft, if it can be one.
 
     A page may save its answers in a draft, and then file them as a form with the draft's id as the key. Until the end
     of the transaction, a late save cannot create this draft. Raise `DraftChanged` if it is newer than `revision`.
     """
-    draft = draft_access.parse_id(key)
-    if draft is None:
-        return None
-    draft_access.block_creation(session, draft)
-    if revision is not None:
-        current = store.lock_revision(session, draft, applicant)
-        if current not in (None, revision):
-            raise DraftChanged(draft, current)
-    return draft
+    if filing.draft:
+        return Reserved(filing.draft, filing.contributors)
+    draft_id = draft_access.parse_id(filing.idempotency_key)
+    if draft_id is None:
+        return Reserved(None, {})
+    draft_access.block_creation(tx.session, draft_id)
+    if revision is None:
+        return Reserved(draft_id, {})
+    draft = store.lock(tx.session, tx.ciphers.drafts, draft_id, filing.applicant)
+    if draft is not None and draft.revision != revision:
+        raise DraftChanged(draft_id, draft.revision)
+    return Reserved(draft_id, contributors.describe(tx.actor, draft))
 
 
 def hold_draft(session: Session, key: str | None, applicant: str) -> str | None:

@@ -134,6 +134,14 @@ class Members:
 
 
 @dataclass(frozen=True, slots=True)
+class Contributor:
+    """Somebody who has worked on a draft. `actor` is their role as in a history, or None if that was not recorded."""
+
+    channel: str
+    actor: str | None
+
+
+@dataclass(frozen=True, slots=True)
 class Draft:
     """A form that is still being filled in, in the version of the item with which it was begun.
 
@@ -175,6 +183,9 @@ class Draft:
     """What was prefilled before the form came to be about somebody else, by member. A person has the empty key."""
     begun_from: str | None = None
     """The number of the case of which it is a second attempt."""
+    begun_by: Contributor | None = None
+    typed_by: tuple[Contributor, ...] = ()
+    """In the order of their first answers."""
 
     @property
     def for_whom(self) -> dict[str, str]:

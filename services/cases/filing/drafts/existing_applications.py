@@ -5,6 +5,8 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from sqlalchemy import Row
+
 from chassis.db.prepared_statements import Prepared
 from chassis.util.timestamps import time_view
 from onehall.contracts.authorization import Target, is_applicant
@@ -14,6 +16,7 @@ from services.cases.core.beneficiary_name import name_source, read_name
 from services.cases.core.forms import loader as form_loader
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.transaction import Transaction
+from services.cases.documents.results.licences.renewal_views import describe_wait
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.renewal import Term
 from services.cases.rules.workflow.states import OPEN
@@ -48,7 +51,9 @@ _LIST: Final = Prepared(
                 SELECT FROM joint_parts need LEFT JOIN cases ON cases.number = need.number
                 WHERE need.joint = p.joint AND need.item = ANY (p.needs)
                     AND (need.withdrawn_at IS NOT NULL
-                        OR cases.status NOT IN ({_OPEN}) AND cases.decision IS DISTINCT FROM 'approved')
+                        OR cases.status NOT IN ({_OPEN}) AND cases.decision IS DISTINCT FROM 'approved'
+                        OR cases.decision = 'approved'
+                        AND result_state_of_case(cases.number) IN ('revoked', 'cancelled'))
             )
         ORDER BY submitted_at DESC, number DESC NULLS LAST, joint DESC, item LIMIT {MAX_LISTED}
     )
@@ -80,13 +85,16 @@ def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
             "is_open": row.status in (*OPEN, "waiting"),
             "submitted_at": time_view(row.submitted_at),
             "valid_until": row.valid_until.isoformat() if row.valid_until else None,
+            "too_early_until": describe_wait(tx, _read_term(row)),
         }
         for row in _LIST.execute(tx.session, params)
         if is_applicant(tx.actor, Target(tx.actor.subject, row.item, row.number, row.joint, row.joint_item))
-        and not is_renewable(
-            tx, Term(row.paper, row.item, row.item_version, row.region, row.issued_on, row.valid_until)
-        )
+        and not is_renewable(tx, _read_term(row))
     ]
+
+
+def _read_term(row: Row[Any]) -> Term:
+    return Term(row.paper, row.item, row.item_version, row.region, row.issued_on, row.valid_until)
 
 
 def _is_lasting(tx: Transaction, code: str) -> bool:

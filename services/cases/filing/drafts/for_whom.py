@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
@@ -18,7 +18,7 @@ from services.cases.core.holdings.subject import Subject, find_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import copied_files
 from services.cases.documents.for_whom import answer, person_change
-from services.cases.documents.for_whom.question import find_question, narrow_to_offer
+from services.cases.documents.for_whom.question import find_question, narrow_to_offer, requires_account
 from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.domain import Draft, Prefill
 from services.cases.rules.validation import field_error
@@ -28,7 +28,7 @@ _OWN_SOURCES: Final = (facts.ACCOUNT, facts.CASE, facts.CERTIFICATE)
 
 def describe(tx: Transaction, item: ServiceItem, draft: Draft, *, has_offer: bool) -> DraftForWhom | None:
     """Return what pages ask. A missing choice is a fault only for them: a filing without one means unknown."""
-    question = _find_question(tx, item, draft)
+    question = _find_question(tx, item, draft) if draft.asks_for_whom or tx.actor.is_page else None
     # a choice that was made before the offer came must stay visible
     if has_offer and fields.CHOICE not in draft.for_whom:
         question = narrow_to_offer(question)
@@ -38,6 +38,7 @@ def describe(tx: Transaction, item: ServiceItem, draft: Draft, *, has_offer: boo
     try:
         given = answer.parse(fields.to_request(answers))
         faults = answer.list_own_identity_errors(item, draft.form, given, draft.about)
+        faults += answer.list_account_errors(tx, item, given)
     except InvalidInput as error:
         faults = list(error.faults)
     if question["choices"] and fields.CHOICE not in answers:
@@ -60,7 +61,21 @@ def read(tx: Transaction, item: ServiceItem, draft: Draft) -> ForWhom:
 
 
 def _find_question(tx: Transaction, item: ServiceItem, draft: Draft) -> ForWhomQuestion | None:
-    return find_question(tx, item, draft.form | draft.for_whom) if draft.asks_for_whom else None
+    if draft.asks_for_whom:
+        return find_question(tx, item, draft.form | draft.for_whom)
+    if requires_account(tx.catalogue, item):
+        # a page must be able to finish the draft of an API client
+        return {"choices": [], "has_account": True, "requires_account": True}
+    return None
+
+
+def list_fields(tx: Transaction, item: ServiceItem, draft: Draft) -> Collection[str]:
+    """Return the fields beside the form that a save may change."""
+    if draft.asks_for_whom:
+        return fields.FIELDS
+    if tx.actor.is_page and requires_account(tx.catalogue, item):
+        return fields.PARTS["account"].values()
+    return ()
 
 
 def _list_asked(question: ForWhomQuestion, draft: Draft) -> dict[str, str]:

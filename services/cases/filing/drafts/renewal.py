@@ -8,6 +8,7 @@ from dataclasses import replace
 from itertools import count
 from typing import Any, Final
 
+from chassis.domain.case_outcome import GRANTED
 from chassis.domain.responses.licences import LicenceDraft
 from chassis.domain.working_days import day_of
 from onehall.contracts import access
@@ -22,7 +23,6 @@ from services.cases.documents.applicant_identity.requirement import require_veri
 from services.cases.documents.attachments import copied_files
 from services.cases.documents.prefilling.form_fill import Answers, fill
 from services.cases.documents.prefilling.queries import identify_subject
-from services.cases.documents.results import store as results
 from services.cases.documents.results.access import require_own
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.holder import has_beneficiary
@@ -34,6 +34,7 @@ from services.cases.filing.drafts.carry_over import find_dropped, keep_fitting
 from services.cases.filing.drafts.commands import require_draft, save_draft
 from services.cases.rules.workflow import renewal
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.outcome import find_outcome
 from services.cases.rules.workflow.states import ENDED
 
 _OFTEN_CHANGED: Final = (applicant_facts.NAME, applicant_facts.PHONE, applicant_facts.MAIL, applicant_facts.AGE)
@@ -66,18 +67,33 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
     require_verified(tx, offered.code, account)
     if draft_store.load(tx.session, tx.ciphers.drafts, draft, result.holder) is not None:
         return {"draft": draft, "case": None, "files": []}
-    answered = cases.find_form(tx, result.number) or {}
+    # whoever has got only the certificate of a closed account gets nothing else from its case
+    has_case = cases.load_cases(tx.session, [result.number])[result.number].applicant == result.holder
+    answered = (cases.find_form(tx, result.number) or {}) if has_case else dict(content.fields)
     before = tx.item(result.item, result.item_version).form
     found = _answers(tx, offered, before, answered, result, content, account or {})
     answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))
+    if same := for_licence.find_same_application(tx, offered, answers):
+        _fill_gaps(tx, same, found)
+        return {"draft": same, "case": None, "files": []}
     about = identify_subject(tx.actor, account, offered, answers)
     save_draft(tx, draft, offered.code, answers, 0, sources=sources, about=about)
     if dropped := find_dropped(before, answered, offered.form, answers):
         versions = dict.fromkeys(dropped, result.item_version)
         begun = replace(require_draft(tx, draft), left_over=dropped, left_over_versions=versions)
         draft_store.update(tx.session, tx.ciphers.drafts, begun)
-    copies = copied_files.list_copyable(tx, result.number, offered, answers)
+    copies = copied_files.list_copyable(tx, result.number, offered, answers) if has_case else []
     return {"draft": draft, "case": None, "files": [copy.describe_for_gateway() for copy in copies]}
+
+
+def _fill_gaps(tx: Transaction, draft_id: str, earlier: Answers) -> None:
+    """Add the earlier answers to a draft that was begun at the service. What it has, or has had, stays."""
+    draft = require_draft(tx, draft_id)
+    if draft.item_version != tx.catalogue.get(draft.item).version:
+        return
+    touched = {key.partition("-")[0] for key in draft.entries}
+    answers = {name: value for name, (value, _) in earlier.items() if name not in touched}
+    save_draft(tx, draft_id, None, answers, None, sources={name: earlier[name][1] for name in answers})
 
 
 def _require_renewable(tx: Transaction, result: Result) -> None:
@@ -97,7 +113,7 @@ def _draft_of(tx: Transaction, result: Result) -> tuple[str, Case | None]:
         filed = found[0] if found else None
         if filed is None or filed.status not in ENDED:
             return draft, filed
-        if filed.decision == "approved" and not results.is_over(tx.session, filed.number):
+        if find_outcome(filed, tx.now) in GRANTED:
             return draft, filed
     raise AssertionError
 

@@ -89,7 +89,7 @@ def _require_first_attempt(tx: Transaction, number: str) -> FirstAttempt:
     found, history = loaded
     case = found.case
     roles.require_visible(tx.actor, case)
-    if not (second_attempts.has_ended_unapproved(case) and second_attempts.may_apply_again(tx, case)):
+    if not (second_attempts.has_ended_unapproved(tx, case) and second_attempts.may_apply_again(tx, case)):
         raise ActionNotAllowed("apply_again", case.status)
     access_log.log_access(tx, case, access.CASE, None)
     return FirstAttempt(case, find_subject(tx, found), history)

@@ -14,6 +14,7 @@ from services.cases.core.holdings.questions import list_account_questions
 from services.cases.core.route_check import require_route
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
+from services.cases.documents.for_whom.question import requires_account
 from services.cases.documents.prefilling.queries import known_answers
 from services.cases.filing.drafts.existing_applications import list_existing
 from services.cases.filing.drafts.queries import list_drafts
@@ -37,7 +38,7 @@ def get_start(
     offered = tx.catalogue.get_online(item)
     require_route(tx.catalogue, tx.actor, offered)
     require_verified(tx, item, account)
-    if tx.actor.is_silent and list_account_questions(offered):
+    if tx.actor.is_silent and (list_account_questions(offered) or requires_account(tx.catalogue, offered)):
         # ask now, so that nobody fills in a form that they cannot send
         require_usual_sign_in(tx.actor)
     drafts, existing = list_drafts(tx, item)["items"], list_existing(tx, offered)

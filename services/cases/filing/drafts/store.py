@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from chassis.db.pipelining import with_next
 from services.cases.catalogue.applicant_facts import Known
 from services.cases.core.draft_access import ADVISORY_LOCK_SQL
-from services.cases.filing.drafts.domain import Draft, Entry, Members, Prefill
+from services.cases.filing.drafts.domain import Contributor, Draft, Entry, Members, Prefill
 
 # people apply twice if they forget a draft that they have begun elsewhere; cases that ended without an approval do not
 # count
@@ -48,6 +48,8 @@ _NON_COLUMNS = (
     "asks_for_whom",
     "own_facts",
     "begun_from",
+    "begun_by",
+    "typed_by",
 )
 """Fields of a draft that are in its content, or are no column at all."""
 _OF_PAGE = ("page", "number", "at_first")
@@ -56,7 +58,6 @@ _IMMUTABLE = ("id", "applicant", "item", "created_at")
 _COLUMNS = ", ".join(["CAST(id AS text) AS id" if name == "id" else name for name in _NAMES] + [FILED_AS])
 _LOAD = text(f"SELECT {_COLUMNS}, content FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant")  # noqa: S608
 _LOCK = text(f"{_LOAD.text} FOR UPDATE")
-_LOCK_REVISION = text("SELECT revision FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant FOR UPDATE")
 _LIST = text(
     f"SELECT {_COLUMNS}, content FROM drafts WHERE applicant = :applicant AND expires_at > :now"  # noqa: S608
     " AND (CAST(:item AS text) IS NULL OR item = :item) ORDER BY updated_at DESC, id LIMIT :most"
@@ -105,12 +106,6 @@ def load(session: Session, cipher: DataCipher, draft_id: str, applicant: str) ->
 
 def lock(session: Session, cipher: DataCipher, draft_id: str, applicant: str) -> Draft | None:
     return _from_row(session.execute(_LOCK, {"id": draft_id, "applicant": applicant}).one_or_none(), cipher)
-
-
-def lock_revision(session: Session, draft_id: str, applicant: str) -> int | None:
-    """Lock the draft without reading its answers, and return its revision. Return None if there is no such draft."""
-    found = session.execute(_LOCK_REVISION, {"id": draft_id, "applicant": applicant}).scalar_one_or_none()
-    return None if found is None else int(found)
 
 
 def list_of(session: Session, applicant: str, item: str | None, now: datetime, limit: int) -> list[Row[Any]]:
@@ -197,6 +192,8 @@ def _values(draft: Draft, cipher: DataCipher) -> dict[str, Any]:
             "prefills": _dump_prefills(draft.prefills),
             "about": list(map(asdict, draft.about)),
             "begun_from": draft.begun_from,
+            "begun_by": asdict(draft.begun_by) if draft.begun_by else None,
+            "typed_by": list(map(asdict, draft.typed_by)),
             "asks_for_whom": draft.asks_for_whom,
             "own_facts": {owner: _dump_prefills(facts) for owner, facts in draft.own_facts.items()},
             "array_saves": dict(draft.array_saves),
@@ -221,9 +218,12 @@ def _from_row(row: Row[Any] | None, cipher: DataCipher) -> Draft | None:
         name: Entry(**entry, source=sources.get(name), **pages.get(name, {}))
         for name, entry in content["entries"].items()
     }
+    begun_by, typed_by = _read_contributors(content, entries)
     return Draft(
         **columns,
         entries=entries,
+        begun_by=begun_by,
+        typed_by=typed_by,
         left_over=content["left_over"],
         array_saves=content.get("array_saves", {}),
         left_over_versions=content.get("left_over_versions", {}),
@@ -235,6 +235,19 @@ def _from_row(row: Row[Any] | None, cipher: DataCipher) -> Draft | None:
         own_facts={owner: _read_prefills(facts) for owner, facts in content.get("own_facts", {}).items()},
         about=tuple(Known(**known) for known in content.get("about", ())),
     )
+
+
+def _read_contributors(
+    content: Mapping[str, Any], entries: Mapping[str, Entry]
+) -> tuple[Contributor | None, tuple[Contributor, ...]]:
+    """Return who has begun a draft, and who has typed. If that was not recorded, its entries still have channels."""
+    if content.get("begun_by"):
+        return Contributor(**content["begun_by"]), tuple(Contributor(**typist) for typist in content["typed_by"])
+    in_order = sorted(entries.values(), key=lambda entry: entry.revision)
+    if not in_order:
+        return None, ()
+    channels = dict.fromkeys(entry.channel for entry in in_order if entry.source is None)
+    return Contributor(in_order[0].channel, None), tuple(Contributor(channel, None) for channel in channels)
 
 
 def _dump_prefills(prefills: Mapping[str, Prefill]) -> dict[str, Any]:

@@ -9,6 +9,7 @@ from typing import Any
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.domain import Result
+from services.cases.documents.results.licences.renewal_views import describe_wait
 from services.cases.documents.results.queries import may_renew
 from services.cases.filing.eligibility import domain
 from services.cases.filing.eligibility.domain import UnmetCondition
@@ -46,6 +47,7 @@ def unmet_condition_view(tx: Transaction, unmet: UnmetCondition, newest: Result 
             "case": newest.number,
             "valid_until": newest.valid_until.isoformat() if newest.valid_until else None,
             "may_renew": may_renew(tx, newest),
+            "too_early_until": describe_wait(tx, newest.term),
         }
         if newest
         else None,

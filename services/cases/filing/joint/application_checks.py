@@ -93,6 +93,7 @@ def prepare(
         declarations=declared,
         foreign=foreign,
         draft=application.draft,
+        contributors=application.contributors,
         for_whom=for_whom,
     )
 

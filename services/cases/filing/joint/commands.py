@@ -8,6 +8,7 @@ from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, N
 from services.cases.casework import case_actions, joint_case_file
 from services.cases.core import handler_id_masking, protected_answers
 from services.cases.core.form_versions import store as form_versions
+from services.cases.core.handling import stopped_parts
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part, Progress
 from services.cases.core.transaction import Transaction
@@ -74,7 +75,7 @@ def act_on_joint_case(tx: Transaction, number: str, action: str, *, part: str | 
         if not open_parts:
             states = [each.state for each in domain.progress(parts) if each.part in chosen]
             raise ActionNotAllowed("withdraw", states[0] if part else "closed", domain.actions_of(parts))
-        _withdraw(tx, number, open_parts)
+        _withdraw(tx, joint, open_parts)
     return joint_case_file.whole_view(tx, joint)
 
 
@@ -97,12 +98,17 @@ def _correct(tx: Transaction, number: str, progress: Progress, form: object, act
     form_versions.add_for_part(tx.session, tx.ciphers.form_versions, entry, form_versions.Forms(before, form))
 
 
-def _withdraw(tx: Transaction, number: str, parts: list[Part]) -> None:
+def _withdraw(tx: Transaction, joint: JointCase, parts: list[Part]) -> None:
+    """Waiting parts go first. Otherwise the applicant would be told that these do not begin."""
+    number = joint.number
+    waiting = [part for part in parts if part.case is None]
+    for part in waiting:
+        store.withdraw(tx.session, number, part.item, tx.now)
+        # no department has got this part, so its earlier answers are deleted with its form
+        form_versions.delete_for_part(tx.session, number, part.item)
+        store.add_entry(tx.session, number, part.item, domain.PART_WITHDRAWN, applicant_of(tx.actor), tx.now)
+    for part in waiting:
+        stopped_parts.announce(tx, number, joint.applicant, part.item)
     for part in parts:
-        if part.case is None:
-            store.withdraw(tx.session, number, part.item, tx.now)
-            # no department has got this part, so its earlier answers are deleted with its form
-            form_versions.delete_for_part(tx.session, number, part.item)
-            store.add_entry(tx.session, number, part.item, domain.PART_WITHDRAWN, applicant_of(tx.actor), tx.now)
-        else:
+        if part.case is not None:
             case_actions.act_on_case(tx, part.case.number, "withdraw")

@@ -129,6 +129,7 @@ def _begin_parts(
             unused_consents=unused.get(part.item),
             stated_code=stated_company.find_code(filing.item, filing.answers),
             is_filed_with_it=True,
+            contributors=filing.contributors,
             waivers=CardWaivers(filing.is_identified, filing.is_by_representative),
         )
     return begun

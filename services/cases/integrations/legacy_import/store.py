@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import fields
 from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
@@ -12,9 +11,9 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from onehall.contracts.actors import SYSTEM_SUBJECT
 from services.cases.core import bulk_store
+from services.cases.core.case_columns import STORED
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.legacy_import.conversion import ImportedCase
-from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import CITIZEN, OFFICER
 
 _ADVISORY_LOCK: Final = text("SELECT pg_advisory_xact_lock(hashtextextended('taking over', 0))")
@@ -25,7 +24,6 @@ _NUMBERS: Final = text(
 _KNOWN: Final = text(
     "SELECT number, item, submitted_at, applicant FROM cases WHERE number = ANY (CAST(:numbers AS text[]))"
 )
-_FIELDS: Final = tuple(field.name for field in fields(Case))
 
 
 class Known(NamedTuple):
@@ -63,7 +61,7 @@ def add_notes(tx: Transaction, imported: Sequence[ImportedCase]) -> None:
 
 
 def _row(imported: ImportedCase) -> dict[str, Any]:
-    values = {name: getattr(imported.case, name) for name in _FIELDS}
+    values = {name: getattr(imported.case, name) for name in STORED}
     return values | {"form": dict(imported.form), "idempotency_key": None}
 
 

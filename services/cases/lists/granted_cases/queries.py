@@ -24,8 +24,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.item_editing.access import is_officer
 from services.cases.lists.filters import parse_day
 from services.cases.lists.granted_cases import domain, store
-from services.cases.lists.granted_cases.views import GrantedCase, describe_rows
-from services.cases.rules.workflow import roles
+from services.cases.lists.granted_cases.views import GrantedCase, describe_rows, is_of_office
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import OFFICER
 
@@ -69,13 +68,16 @@ def list_granted_rows(tx: Transaction, numbers: list[str], first_day: str, last_
     if len(numbers) > BATCH_SIZE:
         raise InvalidInput([Fault(pointer="/numbers", rule="maxItems", value=BATCH_SIZE)])
     loaded = cases.load_many_to_show(tx, numbers)
-    readable = {number: found.case for number, found in loaded.items() if roles.is_officer(tx.actor, found.case)}
-    grants = store.load_grants(tx, list(readable))
+    grants = store.load_grants(tx, list(loaded))
+    readable = {}
+    for number, found in loaded.items():
+        if any(is_of_office(tx.actor, found.case, grant) for grant in grants.get(number, ())):
+            readable[number] = found.case
     from_offers = store.select_from_offers(tx, list(readable))
     items = tx.find_items(readable.values())
     _log_access(tx, readable.values())
     rows = []
-    for number in sliced(sorted(grants)):
+    for number in sliced(sorted(readable)):
         granted = GrantedCase(loaded[number], items[number], grants[number], number in from_offers)
         rows += describe_rows(tx, granted, days)
     return {"rows": rows, "withheld": [number for number in numbers if number not in readable]}

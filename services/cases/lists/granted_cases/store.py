@@ -1,5 +1,5 @@
-"""Finds the granted cases of an office. A delegated case counts only for the competent department, so that two
-departments never pay it both."""
+"""Finds the approvals of an office. Each stays with the office that has issued it, wherever its case goes later. A
+delegated case counts only for the competent department, so that two departments never pay it both."""
 # ruff: noqa: S608 - the names are our own
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.department_filter import department_values, in_department
+from chassis.domain.region_filter import in_township_or_area
 from chassis.domain.working_days import day_of, end_of, start_of
 from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.transaction import Transaction
@@ -18,6 +19,11 @@ from services.cases.documents.results import store as results
 from services.cases.lists.granted_cases.domain import DayRange, Grant
 
 _OF_OFFICE: Final = f"{in_department()} AND {in_area()}"
+_TOWNSHIP: Final = "(SELECT left(r.region, 9) FROM cases WHERE number = r.number AND is_for_township)"
+_ISSUED_BY_OFFICE: Final = f"""
+    r.decision = 'approved' AND {in_department("r.department", "r.region", "r.item")}
+    AND {in_township_or_area("r.region", _TOWNSHIP)}
+"""
 # a result that was renewed first keeps that time as its end, so only the history says when it was revoked
 _REVOKED_AT: Final = """
     CASE WHEN r.end_reason <> 'renewed' THEN coalesce((
@@ -25,14 +31,17 @@ _REVOKED_AT: Final = """
             AND h.at >= r.ended_at AND h.event IN ('case.reopened', 'case.result-revoked')
     ), r.ended_at) END
 """
-_ITEMS: Final = text(f"SELECT DISTINCT item FROM cases WHERE {_OF_OFFICE}")
-_HAS_CASES: Final = text(f"SELECT FROM cases WHERE item = :item AND {_OF_OFFICE} LIMIT 1")
+_ITEMS: Final = text(
+    f"SELECT item FROM cases WHERE {_OF_OFFICE} UNION SELECT item FROM results r WHERE {_ISSUED_BY_OFFICE}"
+)
+_HAS_CASES: Final = text(
+    f"SELECT FROM cases WHERE item = :item AND {_OF_OFFICE}"
+    f" UNION ALL SELECT FROM results r WHERE item = :item AND {_ISSUED_BY_OFFICE} LIMIT 1"
+)
 _NUMBERS: Final = text(
     f"""
-    SELECT number FROM cases WHERE item = :item AND {_OF_OFFICE} AND EXISTS (
-        SELECT FROM results r WHERE r.number = cases.number AND r.decision = 'approved'
-            AND (r.issued_on BETWEEN :first AND :last OR tstzrange(:start, :end) @> {_REVOKED_AT})
-    )
+    SELECT DISTINCT number FROM results r WHERE item = :item AND {_ISSUED_BY_OFFICE}
+        AND (r.issued_on BETWEEN :first AND :last OR tstzrange(:start, :end) @> {_REVOKED_AT})
     ORDER BY number LIMIT :limit
     """
 )

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Final
 
 from chassis.domain.responses.granted_cases import GrantedPayment, GrantedRow, PaidAccount, RowKind
 from chassis.domain.responses.offers import Field
+from onehall.contracts.actors import Actor
 from onehall.contracts.collection import OUTCOMES
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.scope import may_pay
@@ -21,8 +22,10 @@ from services.cases.documents.results.payments import states_amount
 from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.views import fields_with_holder
 from services.cases.lists.granted_cases.domain import DayRange, Grant, find_corrected
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.case import Case
 
-_PAYABLE: Final = ("new", "unconfirmed", "correction")
+_PAYABLE: Final = ("new", "unconfirmed", "correction", "transferred")
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +37,14 @@ class GrantedCase:
 
 
 def describe_rows(tx: Transaction, case: GrantedCase, days: DayRange) -> list[GrantedRow]:
-    return [_describe(tx, case, grant) for grant in case.grants if grant.is_in(days)]
+    own = [grant for grant in case.grants if is_of_office(tx.actor, case.loaded.case, grant)]
+    return [_describe(tx, case, grant) for grant in own if grant.is_in(days)]
+
+
+def is_of_office(actor: Actor, case: Case, grant: Grant) -> bool:
+    """Return whether the actor is an officer who could open the case where it was when it was granted."""
+    then = replace(case, department=grant.result.department, region=grant.result.region, handler=None)
+    return roles.is_officer(actor, then)
 
 
 def _describe(tx: Transaction, case: GrantedCase, grant: Grant) -> GrantedRow:
@@ -70,7 +80,7 @@ def _describe(tx: Transaction, case: GrantedCase, grant: Grant) -> GrantedRow:
 
 
 def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
-    if grant is not case.grants[-1]:
+    if grant is not case.grants[-1] and is_of_office(tx.actor, case.loaded.case, case.grants[-1]):
         return "replaced"
     if grant.revoked_on:
         return "revoked"
@@ -78,8 +88,8 @@ def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
         return "offer"
     if grant.content.is_lost or case.loaded.is_form_unreadable:
         return "unreadable"
-    if find_corrected(grant, case.grants):
-        return "correction"
+    if corrected := find_corrected(grant, case.grants):
+        return "correction" if is_of_office(tx.actor, case.loaded.case, corrected) else "transferred"
     usual: RowKind = "unconfirmed" if grant.content.unconfirmed else "new"
     has_amount = states_amount(ResultPlan.of(case.item), grant.content)
     has_account = grant.content.particulars and grant.content.particulars.account

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
 from chassis.domain.responses.offers import OFFER
+from chassis.domain.responses.result_paper import READY, TO_POST, TO_SEND, UNDER_WAY
 from chassis.domain.responses.tasks import QUESTION, STEP
 from onehall.contracts.collection import NOTHING_TO_COLLECT
-from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import clerk_reach
 from services.cases.core import store as case_store
@@ -16,20 +16,23 @@ from services.cases.core.duplicate_claims.queries import find_repeated
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import due_view, promise_view
 from services.cases.documents.attachments.domain import printed_in
+from services.cases.documents.requirements.checklist import Checklist
 from services.cases.documents.requirements.loaders import load_for_cases
+from services.cases.documents.requirements.ways import Category
 from services.cases.documents.results.photos import REQUESTED, list_states
 from services.cases.lists.my_cases import store
 from services.cases.lists.my_cases.queries import limits_of, list_offers_and_drafts, whose_of
 from services.cases.rules.workflow import permissions, roles, states
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.correction_history import requests_in
+from services.cases.rules.workflow.correction_history import REQUESTS, Request, requests_in
+from services.cases.rules.workflow.result_paper import locate_paper
 from services.cases.rules.workflow.tasks import list_tasks
 
 ACCEPT: Final = "accept"
 TAKE: Final = "take"
 """The next step if the person brings the documents that an office has requested."""
 CORRECT: Final = "correct"
-"""The next step if an office has requested more than documents: the form has to be filled in again."""
+"""The next step if ticking the documents is not enough: an office has requested answers, or has sent back a file."""
 DELIVER: Final = "deliver"
 PRINT: Final = "print"
 """The next step if the result can only be downloaded: the clerk prints it."""
@@ -52,8 +55,10 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
 
     - `number` names a case, and `draft` a draft.
     - `next` is a step that the clerk may do in their own name. The action itself checks that again.
-    - `papers` are the documents that the clerk needs for the step.
+    - `papers` are the documents that the clerk needs for the step. Requested ones have staff's `reason` and `text`.
+    - `note` is what staff have written with their request.
     - `can_print` says that a result may have to be printed before it is handed over.
+    - `paper_state` says why a paper cannot be handed over here.
     - `step` names a step of the person that the clerk can confirm for them, in the version `sequence` of the case.
     - `repeats` are other cases with the same answers, if the next step is to accept the case.
 
@@ -67,11 +72,12 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
     awaited = [store.case_of(row) for row in found["awaited"]]
     under_way = [store.case_of(row) for row in found["under_way"]]
     clerk_reach.remember_lookup(tx.session, here.actor, [*ready, *awaited, *under_way], tx.now)
+    checklists = load_for_cases(here, [*awaited, *(case for case in under_way if _may_lack_documents(here, case))])
     unfiled = list_offers_and_drafts(tx, whose_of(tx.actor), found)
     entries = [
         *_results(here, ready),
-        *_awaited(here, awaited),
-        *_under_way(here, under_way),
+        *_awaited(here, awaited, checklists),
+        *_under_way(here, under_way, checklists),
         *({**todo, "next": todo["kind"]} for todo in unfiled if not todo.get("is_withdrawn")),
     ]
     entries = [{"named": named.get(each.get("number"))} | each for each in entries]
@@ -82,16 +88,17 @@ def _results(tx: Transaction, cases: Sequence[Case]) -> Iterable[dict[str, Any]]
     for case in cases:
         item = tx.item(case.item, case.item_version)
         can_print = "download" in item.procedure.delivery
-        if case.collection in NOTHING_TO_COLLECT:
-            yield _entry(tx, case, PRINT)
-        elif "counter" in item.procedure.delivery and _may(tx, case, item, "deliver"):
+        state = locate_paper(case, item.procedure)
+        if state == READY and _may(tx, case, item, "deliver"):
             yield _entry(tx, case, DELIVER) | {"can_print": can_print}
-        elif can_print:
+        elif state in (TO_SEND, UNDER_WAY, TO_POST):
+            yield _entry(tx, case, PRINT) | {"paper_state": state}
+        elif can_print or case.collection in NOTHING_TO_COLLECT:
             yield _entry(tx, case, PRINT)
 
 
-def _awaited(tx: Transaction, cases: Sequence[Case]) -> Iterable[dict[str, Any]]:
-    requests = progress.list_requests(tx.session, [case.number for case in cases])
+def _awaited(tx: Transaction, cases: Sequence[Case], checklists: Mapping[str, Checklist]) -> Iterable[dict[str, Any]]:
+    histories = case_store.load_histories(tx, [case.number for case in cases]) if cases else {}
     for case in cases:
         item = tx.item(case.item, case.item_version)
         for task in list_tasks(case):
@@ -100,7 +107,8 @@ def _awaited(tx: Transaction, cases: Sequence[Case]) -> Iterable[dict[str, Any]]
             elif task["kind"] == QUESTION:
                 yield _entry(tx, case, ANSWER)
             else:
-                yield _request_entry(tx, case, item, requests.get(case.number, ())) | {"on": task["due_on"]}
+                entry = _request_entry(tx, case, item, histories[case.number], checklists[case.number])
+                yield entry | {"on": task["due_on"]}
 
 
 def _step_entry(tx: Transaction, case: Case, item: ServiceItem) -> dict[str, Any]:
@@ -112,21 +120,42 @@ def _step_entry(tx: Transaction, case: Case, item: ServiceItem) -> dict[str, Any
     return _entry(tx, case, WAIT) | step | {"due": due_view(case)}
 
 
-def _request_entry(tx: Transaction, case: Case, item: ServiceItem, history: Sequence[Any]) -> dict[str, Any]:
-    correction_requests = requests_in(history)
-    named = correction_requests[-1].named if correction_requests else ()
-    documents = correction_requests[-1].documents if correction_requests else []
-    # the photo that a certificate shows has to be a file, so it cannot just be ticked
-    is_printed = printed_in(item.description) in documents
-    is_documents_only = bool(documents) and all(each.document for each in named) and not is_printed
-    return _entry(tx, case, TAKE if is_documents_only else CORRECT, item, documents)
+def _request_entry(
+    tx: Transaction, case: Case, item: ServiceItem, history: Sequence[Any], checklist: Checklist
+) -> dict[str, Any]:
+    rows = [row for row in history if row.event in REQUESTS]
+    if not rows:
+        return _entry(tx, case, CORRECT)
+    request = requests_in(rows)[-1]
+    entry = _entry(tx, case, TAKE if _can_tick(item, request, checklist) else CORRECT, item, request.documents)
+    reasons = (rows[-1].details or {}).get("reasons", {})
+    texts = {each.document: each.text for each in request.named}
+    for paper in entry["papers"]:
+        paper["reason"] = reasons.get(paper["code"])
+        paper["text"] = texts[paper["code"]]
+    return entry | {"note": rows[-1].note}
 
 
-def _under_way(tx: Transaction, cases: Sequence[Case]) -> Iterable[dict[str, Any]]:
+def _can_tick(item: ServiceItem, request: Request, checklist: Checklist) -> bool:
+    """Return whether one press answers the request, because the papers themselves are all that it asks for."""
+    if not request.documents or not all(each.document for each in request.named):
+        return False
+    # The photo that a certificate shows has to be a file. Without a new scan, the officer would have only the old one.
+    needs_file = {printed_in(item.description)}
+    for line in checklist.lines:
+        if any(way.category is Category.UPLOADED for way in line.recorded):
+            needs_file.add(line.code)
+    return needs_file.isdisjoint(request.documents)
+
+
+def _may_lack_documents(tx: Transaction, case: Case) -> bool:
+    return case.status == states.SUBMITTED or bool(printed_in(tx.item(case.item, case.item_version).description))
+
+
+def _under_way(tx: Transaction, cases: Sequence[Case], checklists: Mapping[str, Checklist]) -> Iterable[dict[str, Any]]:
     items = {case.number: tx.item(case.item, case.item_version) for case in cases}
     photos = {number: printed_in(item.description) for number, item in items.items()}
-    to_check = [case for case in cases if case.status == states.SUBMITTED or photos[case.number]]
-    lacking = {number: checklist.lacking for number, checklist in load_for_cases(tx, to_check).items()}
+    lacking = {number: checklist.lacking for number, checklist in checklists.items()}
     to_accept = [case for case in cases if _may(tx, case, items[case.number], "accept")]
     repeated = find_repeated(tx, to_accept)
     # An API client may have handed in a PDF for the photo's document, which then does not lack.

@@ -31,9 +31,7 @@ _RANK: Final = {kind: rank for rank, kinds in enumerate(_RANKS) for kind in kind
 
 BY_AGE: Final = "age"
 BY_RESULT: Final = "result"
-BY_END: Final = "end"
-"""`BY_AGE`, `BY_RESULT` and `BY_END` are the reasons for offering an item: the person's age, an earlier approval, or a
-certificate that expires."""
+"""`BY_AGE` and `BY_RESULT` are the reasons for offering an item: the person's age, or an earlier approval."""
 
 
 def in_order(waiting: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:

@@ -1,22 +1,23 @@
-"""Finds the account for which a person can open a link, so that a member of several companies need not guess."""
+"""Finds the account for which a person can open a link, so that agents and members of companies need not guess."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Final
+from typing import Any, Final
 
 from sqlalchemy import text
 
 from onehall.contracts.actors import Mandate
-from onehall.contracts.authorization import Target, is_in_scope
+from onehall.contracts.authorization import Principal, Target, is_in_scope, is_represented_by
+from onehall.contracts.errors import NotPermitted
 from services.cases.core.draft_access import parse_id
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
 
-_BY_NUMBER: Final = {
-    "case": "SELECT applicant, item, joint_item FROM cases WHERE number = :key",
-    "joint case": "SELECT applicant, item, NULL FROM joint_cases WHERE number = :key",
-}
+_TARGETS: Final = """
+    SELECT applicant, item, number, joint, joint_item FROM cases WHERE number = ANY (:numbers)
+    UNION ALL SELECT applicant, item, number, NULL, NULL FROM joint_cases WHERE number = ANY (:numbers)
+"""
 _BY_ID: Final = {
     # the link to a filed draft leads to its case
     "draft": """
@@ -44,13 +45,35 @@ def get_link_owner(tx: Transaction, kind: str, key: str, companies: Mapping[str,
     """
     mandates = {company: Mandate(items=tuple(items)) if items else None for company, items in companies.items()}
     mandates[tx.actor.subject] = tx.actor.mandate
-    if kind in _BY_NUMBER and is_case_number(key):
-        rows = tx.session.execute(text(_BY_NUMBER[kind]), {"key": key})
-    elif kind in _BY_ID and (known := parse_id(key)):
-        rows = tx.session.execute(text(_BY_ID[kind]), {"key": known, "accounts": list(mandates)})
-    else:
-        return None
-    for owner, item, joint_item in rows:
-        if owner in mandates and is_in_scope(mandates[owner], Target(owner, item, joint_item=joint_item)):
-            return str(owner)
+    for target in _load_targets(tx, kind, key, list(mandates)):
+        if target.applicant in mandates and is_in_scope(mandates[target.applicant], target):
+            return target.applicant
     return None
+
+
+def get_link_mandate(tx: Transaction, kind: str, key: str, mandates: Mapping[str, Principal]) -> str | None:
+    """Return the id of a mandate that covers what a link names. `mandates` come from the actor's session, by id. This
+    gives no access."""
+    accounts = [principal["account"] for principal in mandates.values()]
+    for target in _load_targets(tx, kind, key, accounts):
+        for mandate, principal in mandates.items():
+            if is_represented_by([principal], target):
+                return mandate
+    return None
+
+
+def get_mandate_targets(tx: Transaction, numbers: list[str]) -> dict[str, dict[str, Any]]:
+    """Return the `Target` of each case and joint case. This is for the client that notifies agents."""
+    if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
+        raise NotPermitted("get_mandate_targets")
+    rows = tx.session.execute(text(_TARGETS), {"numbers": [number for number in numbers if is_case_number(number)]})
+    return {row.number: dict(row._mapping) for row in rows}
+
+
+def _load_targets(tx: Transaction, kind: str, key: str, accounts: list[str]) -> list[Target]:
+    if kind in ("case", "joint case") and is_case_number(key):
+        return [Target(*row) for row in tx.session.execute(text(_TARGETS), {"numbers": [key]})]
+    if kind in _BY_ID and (known := parse_id(key)):
+        rows = tx.session.execute(text(_BY_ID[kind]), {"key": known, "accounts": accounts})
+        return [Target(owner, item, joint_item=joint_item) for owner, item, joint_item in rows]
+    return []

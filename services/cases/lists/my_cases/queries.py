@@ -23,7 +23,9 @@ from services.cases.core.draft_access import quota_factor_of
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, promise_view
+from services.cases.documents.requirements.loaders import count_missing
 from services.cases.documents.results.licences import family, renewal_views
+from services.cases.documents.results.queries import list_valid_certificates
 from services.cases.filing.drafts.domain import MAX_DRAFTS
 from services.cases.filing.drafts.views import named_in
 from services.cases.hall_queue.booking_queries import get_own_bookings
@@ -46,8 +48,6 @@ MAX_OFFERS: Final = 4
 FETCHED_WITHIN: Final = timedelta(days=180)
 """A result that was not collected is shown on the home page for this time. After that, it is only shown with its
 case."""
-OFFERED_BEFORE: Final = timedelta(days=90)
-"""The home page offers a renewal this long before the certificate expires."""
 
 
 def get_overview(
@@ -60,8 +60,8 @@ def get_overview(
     """Return `{"waiting", "under_way", "offers"}` for the home page.
 
     `age` is the person's age in years, if `identity` knows it. Offers lead to the items of their `district`. With their
-    `companies`, the response has what waits for these, too. It has `bookings` if they, a company or one of the
-    `relatives` for whom they act has one today.
+    `companies`, the response has what waits for these, too, and likewise for the `relatives` for whom they act. It has
+    `bookings` if they, a company or a relative has one today.
     """
     whose = whose_of(tx.actor)
     named = {code for item in tx.catalogue.offered for code in (item.code, *_triggers(item.description))}
@@ -79,13 +79,22 @@ def get_overview(
         overview["has_offer_lists"] = True
     if companies:
         overview["companies"] = todos.load_company_tasks(tx, companies, MAX_OF_COMPANIES)
+    if relatives:
+        overview["family"] = todos.list_family_tasks(tx, relatives, MAX_OF_COMPANIES)
     if found["booked"]:
         overview["bookings"] = get_own_bookings(tx, principals)
     return overview
 
 
-def list_by_state(tx: Transaction, companies: Sequence[MemberScope] = (), ready_page: int = 1) -> CasesByState:
-    """Return `{"waiting", "under_way", "done"}` for "my cases", and what waits for the person's `companies`.
+def list_by_state(
+    tx: Transaction,
+    companies: Sequence[MemberScope] = (),
+    ready_page: int = 1,
+    relatives: Sequence[Principal] = (),
+    *,
+    with_certificates: bool = False,
+) -> CasesByState:
+    """Return `{"waiting", "under_way", "done"}` for "my cases", and what waits for `companies` and `relatives`.
 
     A finished case has its `result`: `{"form", "valid_until"}`, or None without a valid result. Results that are
     ready come in pages from 1 on. `ready_page` 0 is the short view (`MAX_AT_FIRST`).
@@ -106,6 +115,7 @@ def list_by_state(tx: Transaction, companies: Sequence[MemberScope] = (), ready_
     }
     done = _page(tx, found["done"], MAX_DONE)
     done["items"] = [each | {"result": results[each["number"]]} for each in done["items"]]
+    _add_joint_endings(tx, done["items"])
     by_state: CasesByState = {
         "waiting": _waiting(tx, whose, {**found, "ready": found["ready"][:max_ready]}),
         "under_way": _page(tx, found["under_way"], max_under_way),
@@ -115,7 +125,19 @@ def list_by_state(tx: Transaction, companies: Sequence[MemberScope] = (), ready_
         by_state["has_more_ready"] = True
     if companies:
         by_state["companies"] = todos.load_company_tasks(tx, companies, MAX_WAITING)
+    if relatives:
+        by_state["family"] = todos.list_family_tasks(tx, relatives, MAX_WAITING)
+    if with_certificates:
+        by_state["certificates"] = list_valid_certificates(tx)
     return by_state
+
+
+def _add_joint_endings(tx: Transaction, rows: Sequence[CaseRow]) -> None:
+    joints = {joint["number"]: joint for row in rows if (joint := row["joint_case"])}
+    if not joints:
+        return
+    for number, ending in joint_case_file.describe_endings(tx, joints).items():
+        joints[number].update(ending)
 
 
 def limits_of(tx: Transaction, under_way: int) -> Limits:
@@ -155,13 +177,17 @@ def _page(tx: Transaction, rows: Sequence[Row], limit: int) -> FirstCases:
     views = joint_case_file.brief_views(tx, [case for case, _ in shown])
     items: list[CaseRow] = [
         {
-            **case_view(case, tx.catalogue),
+            **case_view(tx, case),
             "named": named,
             "joint_case": views.get(case.joint or ""),
             "due": promise_view(case, tx.calendars.of(case.region), tx.now),
         }
         for case, named in shown
     ]
+    missing = count_missing(tx, [case for case, _ in shown])
+    for item in items:
+        if item["number"] in missing:
+            item["lacking"] = missing[item["number"]]
     return {"items": items, "has_more": len(rows) > limit}
 
 
@@ -232,19 +258,8 @@ def _offers(tx: Transaction, age: int | None, found: Row, district: str) -> list
         code for item in {row["item"] for row in shown} for code in district_selection.codes_of(tx.catalogue, item)
     }
     declined = {code for row in found["declined"] for code in district_selection.codes_of(tx.catalogue, row["item"])}
-    fitting = (offer for offer in _fitting(tx, age, found, district) if offer["item"] not in in_hand)
-    offers = [*_ending_later(tx, found), *fitting]
+    offers = (offer for offer in _fitting(tx, age, found, district) if offer["item"] not in in_hand)
     return [offer for offer in offers if offer["item"] not in declined][:MAX_OFFERS]
-
-
-def _ending_later(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
-    """Yield certificates that expire within `OFFERED_BEFORE`, but cannot be renewed yet. `_ending` has those that
-    can."""
-    until = day_of(tx.now) + OFFERED_BEFORE
-    for row in found["ending"]:
-        is_soon = date.fromisoformat(row["valid_until"]) <= until
-        if is_soon and _can_be_filed(tx.catalogue, _find_renewal(tx, row)) and not _may_renew(tx, row):
-            yield _certificate(tx, row) | {"why": domain.BY_END}
 
 
 def _fitting(tx: Transaction, age: int | None, found: Row, district: str) -> Iterable[dict[str, Any]]:

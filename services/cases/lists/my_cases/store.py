@@ -16,6 +16,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.core.authorization_sql import SCOPES, Scope, in_scope, in_scopes, scopes_values
 from services.cases.core.beneficiary_name import name_source, read_name
+from services.cases.core.case_columns import FIELDS, select_case
 from services.cases.core.offers.store import RUNNING_LIST, select_waiting
 from services.cases.core.transaction import Transaction
 from services.cases.filing.drafts.store import FILED_AS
@@ -26,9 +27,7 @@ from services.cases.rules.workflow.tasks import HAS_TASKS
 
 Row = Mapping[str, Any]
 
-_FIELDS: Final = tuple(field.name for field in fields(Case))
-_COLUMNS: Final = ", ".join(_FIELDS)
-_OF_CASE: Final = ", ".join(f"c.{name}" for name in _FIELDS)
+_COLUMNS: Final = select_case()
 _NAMED: Final = f"{name_source()} AS named"
 """Whom a case is about. Every list of the overview has it."""
 
@@ -49,7 +48,7 @@ _UNDER_WAY: Final = f"""
 """  # noqa: S608
 # the planner expects a few cases for each applicant, and would read whole rows of thousands to sort them
 _DONE: Final = f"""
-    SELECT {_OF_CASE}, c.named, r.form AS result_form, r.valid_until
+    SELECT c.*, r.form AS result_form
     FROM (
         SELECT ended.* FROM (
             SELECT number FROM cases WHERE applicant = :applicant
@@ -64,6 +63,7 @@ _DONE: Final = f"""
     ORDER BY c.number DESC
 """  # noqa: S608
 _APPROVED: Final = "r.holder = :applicant AND r.status = 'valid' AND r.decision = 'approved'"
+_IN_FORCE: Final = f"{_APPROVED} AND coalesce(r.valid_until >= :today, true)"
 _UNDELIVERED: Final = f"""
     SELECT number, item, item_version, applicant, form, for_whom, collection FROM cases
     WHERE status = 'closed' AND delivered_by IS NULL AND {_MINE}
@@ -74,11 +74,11 @@ _UNDELIVERED: Final = f"""
 _READY: Final = f"""
     SELECT c.number, c.item, c.item_version, {name_source("c")} AS named, c.issued_on, c.collection FROM ((
         SELECT c.*, r.issued_on FROM results r, LATERAL ({_UNDELIVERED} AND number = r.number OFFSET 0) AS c
-        WHERE {_APPROVED} AND r.issued_at > :since
+        WHERE {_IN_FORCE} AND r.issued_at > :since
         ORDER BY r.issued_at DESC, r.id LIMIT CAST(:ready_offset AS integer) + :max_ready
     ) UNION ALL (
         SELECT c.*, r.issued_on FROM ({_UNDELIVERED} AND collection = 'ready' AND updated_at > :since) AS c
-        JOIN results r ON r.number = c.number WHERE {_APPROVED} AND r.issued_at <= :since
+        JOIN results r ON r.number = c.number WHERE {_IN_FORCE} AND r.issued_at <= :since
         ORDER BY r.issued_at DESC, r.id
     ) LIMIT :max_ready OFFSET :ready_offset) AS c
 """  # noqa: S608
@@ -87,8 +87,7 @@ _ENDING: Final = f"""
     WITH applied AS (
         SELECT item, held_licence AS licence FROM cases WHERE applicant = :applicant AND {_IS_OPEN}
     )
-    SELECT number, serial, item, item_version, issued_on, valid_until, paper, department,
-        (SELECT region FROM cases WHERE cases.number = r.number) AS region,
+    SELECT number, serial, item, item_version, issued_on, valid_until, paper, department, region,
         (SELECT {name_source()} FROM cases WHERE cases.number = r.number) AS named
     FROM results r
     WHERE holder = :applicant AND status = 'valid' AND form = 'certificate' AND valid_until BETWEEN :today AND :until
@@ -159,7 +158,7 @@ _OF_COMPANIES: Final = f"""
 _COMPANY_TASKS: Final = _combine(
     "company_tasks",
     awaited=f"""
-        SELECT {_OF_CASE}, NULL AS named, {_HAS_UNSEEN} AS has_unseen FROM {_OF_COMPANIES}
+        SELECT {select_case("c")}, NULL AS named, {_HAS_UNSEEN} AS has_unseen FROM {_OF_COMPANIES}
         ORDER BY c.answer_by, c.number LIMIT :limit
     """,  # noqa: S608
     listed=select_waiting("ANY (:companies)"),
@@ -236,7 +235,7 @@ _PARSED: Final[Mapping[str, Callable[[str], Any]]] = {
 
 
 def case_of(row: Row) -> Case:
-    values = {name: row[name] for name in _FIELDS}
+    values = {name: row[name] for name in FIELDS}
     return Case(**values | {name: parse(row[name]) for name, parse in _PARSED.items() if row[name]})
 
 

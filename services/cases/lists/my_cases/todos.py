@@ -10,7 +10,7 @@ from chassis.domain.responses.offers import OFFER
 from chassis.domain.responses.tasks import CORRECT, STEP, SUPPLY, CompanyTasks, MemberScope
 from chassis.domain.working_days import day_of
 from onehall.contracts.actors import OWN_CLIENTS, Mandate, is_company
-from onehall.contracts.authorization import Target, is_in_scope
+from onehall.contracts.authorization import Principal, Target, is_in_scope
 from onehall.contracts.errors import NotPermitted
 from services.cases.casework.progress import store as progress
 from services.cases.casework.progress.views import missing_names
@@ -75,6 +75,23 @@ def load_company_tasks(tx: Transaction, companies: Sequence[MemberScope], limit:
     counts.update(offer["applicant"] for offer in offers)
     todos += domain.in_order(offers)[: limit - len(found["awaited"])]
     return {"waiting": domain.in_order(todos), "counts": dict(counts)}
+
+
+def list_family_tasks(tx: Transaction, relatives: Sequence[Principal], limit: int) -> list[dict[str, Any]]:
+    """Return what offices wait for in the cases that the person's mandates cover. The gateway has `relatives` from
+    `identity`. Offers are personal, and are left out."""
+    if tx.actor.client not in OWN_CLIENTS or roles.is_api_client(tx.actor):
+        raise NotPermitted("list_family_tasks")
+    scopes = []
+    for relative in relatives:
+        mandate = None
+        if relative["items"] or relative["case"]:
+            mandate = Mandate(items=tuple(relative["items"]), case=relative["case"])
+        scopes.append(Scope(relative["account"], mandate))
+    awaited = store.read_company_tasks(tx.session, scopes, limit, day_of(tx.now))["awaited"]
+    todos = describe_tasks(tx, awaited)
+    todos += [_describe(tx, row, domain.EVIDENCE, None) for row in awaited if row["has_unseen"]]
+    return domain.in_order(todos)
 
 
 def get_task_counts(tx: Transaction, companies: Sequence[MemberScope]) -> dict[str, int]:

@@ -72,8 +72,8 @@ def _worse(sums: Sums, others: Sums) -> list[str]:
     for name in SHARES:
         own, theirs = _share(sums, name), _share(others, name)
         if own and theirs and own.bound != AT_MOST:
-            margin = _Z_SCORE * _deviation(own.value, theirs.value, sums, others)
-            if own.value - theirs.value >= max(_MIN_DIFFERENCE, margin):
+            margin = _Z_SCORE * _deviation(own.middle, theirs.middle, sums, others)
+            if own.middle - theirs.middle >= max(_MIN_DIFFERENCE, margin):
                 worse.append(name)
     own_days, their_days = _days(sums) or 0, _days(others) or 0
     if own_days >= max(_MIN_SLOWDOWN_FACTOR * their_days, their_days + _MIN_EXTRA_DAYS):
@@ -94,7 +94,7 @@ def _share(sums: Sums, name: str) -> Share | None:
 
 
 def _share_view(share: Share | None) -> dict[str, Any] | None:
-    return None if share is None else {"share": share.value, "bound": share.bound}
+    return None if share is None else {"share": share.value, "bound": share.bound, "upper": share.upper}
 
 
 def _days(sums: Sums) -> int | None:

@@ -130,6 +130,11 @@ class Case:
     promised_extension: int = 0
     statutory_extension: int = 0
     """The days that an extension has added to each limit, in the unit of the item. A reopened case keeps them."""
+    result_state: str | None = None
+    """`revoked`, `cancelled` or `replaced` if the approval has ended so, and `renewing` while an application about a
+    licence with a last day is open. To show a case, call `outcome.find_outcome`."""
+    valid_until: date | None = None
+    """The last day of an approval that has not ended. Both are read from the result, and never saved with the case."""
 
     @property
     def is_extended(self) -> bool:

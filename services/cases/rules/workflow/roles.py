@@ -14,6 +14,7 @@ from onehall.contracts.errors import (
     ASSIGNMENT,
     DEREGISTERED,
     OTHER_HALL,
+    OUTSIDE_MANDATE,
     OWN_CASE,
     PERSONS_ONLY,
     NotFound,
@@ -134,7 +135,7 @@ def require_assurance(actor: Actor, level: int) -> None:
 def require_mandate_for(actor: Actor, item: str) -> None:
     """Check that the agent's mandate covers this item. A mandate for one case allows no new filing."""
     if not may_file(actor, item):
-        raise NotPermitted("submit_case")
+        raise NotPermitted("submit_case", OUTSIDE_MANDATE, item)
 
 
 def require_audience(actor: Actor, audience: str) -> None:

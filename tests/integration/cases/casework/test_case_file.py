@@ -122,7 +122,7 @@ def test_get_case_file(read, submit, citizen):
     file = read(case_file.get_case_file, citizen, number)
     case = read(case_file.get_case, citizen, number)
     due = case["due"] | {"answer_on": case["due"]["on"]}
-    assert file["case"] == case | {"references": [], "due": due}
+    assert file["case"] | {"offices": file["offices"]} == case | {"references": [], "due": due}
     assert [entry["event"] for entry in file["history"]] == ["case.submitted"]
     assert file["item"]["code"] == "elderly-card"
     assert file["actions"] == ["withdraw"]

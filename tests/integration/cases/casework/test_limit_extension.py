@@ -111,6 +111,13 @@ def test_the_page_asks_for_the_reason_and_the_applicant_reads_it_with_the_new_da
         assert words in page
 
 
+def test_an_extension_after_the_promised_day_names_the_new_last_day(desk):
+    in_time, late = desk.extend(), desk.accept()
+    assert "extended_to" not in desk.read_case(in_time)["case"]["due"]
+    desk.go_to(3, 12)
+    assert desk.act(late, "extend_limit")["due"]["extended_to"] == AFTER[1]
+
+
 def test_only_a_supervisor_of_the_department_extends_and_only_with_a_reason(desk):
     number = desk.accept()
     officer = replace(SUPERVISOR, subject="olaf", roles=("officer",))

@@ -476,11 +476,11 @@ def test_a_worklist_holds_what_the_department_handles_and_first_what_can_be_done
     assert listed(work, OFFICER, "mine")["items"] == []
     work.act(undated, "request_correction", CLERK)
     assert [case["number"] for case in listed(work, OFFICER, "waiting")["items"]] == [undated]
-    none = {"mine": 0, "overdue": 0, "to-call": 0, "to-prepare": 0, "to-check": 0, "to-confirm": 0, "opinions": 0}
+    none = {"mine": 0, "overdue": 0, "to-call": 0, "to-check": 0, "to-confirm": 0, "opinions": 0}
     none["to-erase"] = 0
     counts = listed(work, OFFICER)["counts"]
     assert counts.pop("done") >= 1
-    assert counts == none | {"unassigned": 2, "waiting": 1}
+    assert counts == none | {"unassigned": 2, "waiting": 1, "to-prepare": 1}, "the closed case's card goes by post"
     [first, *_] = listed(work, OFFICER, at=NOW + timedelta(days=300))["items"]
     assert (first["number"], first["working_days_left"] < 0, first["lacking"]) == (late, True, 2)
     assert [case["number"] for case in listed(work, FOREIGNER)["items"]] == [passed]
@@ -781,7 +781,7 @@ def test_who_may_assign_one_case_may_assign_many_and_a_hundred_at_most(work, off
     assert given(work.database, number) == to, "the notice about a single case has its number"
 
 
-def test_escalated_cases_are_on_the_worklist_of_the_handling_departments_supervisors(work, cases_database):
+def test_escalated_cases_are_on_the_worklists_of_both_departments_supervisors(work, cases_database):
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
     unassigned, passed, early = work.file(), work.file(), work.file(at=NOW + timedelta(days=60))
@@ -796,9 +796,9 @@ def test_escalated_cases_are_on_the_worklist_of_the_handling_departments_supervi
         "officers have one more day before the case goes to supervisors"
     )
     work.pass_time(end_of(ends))
-    for person, number in ((supervisor, unassigned), (theirs, passed)):
+    for person, numbers in ((supervisor, [unassigned, passed]), (theirs, [passed])):
         page = listed(work, person, "escalated", at=end_of(ends))
-        assert ([case["number"] for case in page["items"]], page["counts"]["escalated"]) == ([number], 1)
+        assert ([case["number"] for case in page["items"]], page["counts"]["escalated"]) == (numbers, len(numbers))
     assert "escalated" not in listed(work, OFFICER)["counts"], "only supervisors see this number"
     found = [
         json.loads(body)["data"] for _, body in work.outbox(passed) if json.loads(body)["type"] == "case.escalated"

@@ -63,7 +63,7 @@ def test_papers_go_there_the_result_comes_back_and_everybody_reads_who_passed_wh
     counter.act("pass_on", CLERK, note="by courier", papers=DOCUMENTS)
     counter.act("receive_papers", OFFICER)
     counter.act("accept", OFFICER)
-    counter.act("approve", OFFICER)
+    counter.approve_anyway(OFFICER)
     counter.act("pass_on", OFFICER)
     assert counter.act("receive_papers", CLERK)["papers"] == "result-at-hall"
     assert counter.act("deliver", CLERK, way="counter")["delivered_by"] == "counter"
@@ -175,7 +175,11 @@ def test_a_transfer_moves_the_case_and_keeps_its_deadline(counter):
         counter.act("accept", OFFICER)
     counter.act("accept", OTHER)
     assert counter.approve_anyway(OTHER)["decision"] == "approved"
-    assert [event for event, _, _ in counter.trail()] == ["case.transferred"] * 2
+    takers = [entry["office"] for entry in counter.read_case(OTHER)["history"] if "giver" in entry]
+    assert [(office["department"], office["region"]) for office in takers] == [
+        ("civil-affairs", "511603"),
+        ("market-regulation", "511603"),
+    ]
 
 
 @pytest.mark.parametrize(

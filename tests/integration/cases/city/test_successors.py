@@ -140,7 +140,13 @@ def test_the_history_names_the_office_of_its_time_after_a_transfer_and_a_merger(
     assert rules(town.change(offices=[town.office(town.third, closed=True, successor=town.new)])) == []
     town.act(number, "approve", officer(town.new))
     history = town.call("get_case_file", number, actor=officer(town.new))["history"]
-    assert [entry.get("office") for entry in history[:4]] == [None, town.old, town.third, town.new]
+    assert [entry.get("office", {}).get("department") for entry in history[:4]] == [
+        None,
+        town.third,
+        town.third,
+        town.new,
+    ]
+    assert history[1]["giver"]["department"] == town.old
 
 
 def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town):

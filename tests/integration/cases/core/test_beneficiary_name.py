@@ -28,7 +28,7 @@ class Parent(Driver):
 
     def decide(self, number, action):
         self.act(number, "accept")
-        self.act(number, action)
+        self.approve_anyway(number, action=action)
 
 
 @pytest.fixture

@@ -12,6 +12,7 @@ from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.attachments import domain
+from services.cases.lists.my_cases.at_counter import get_counter
 from tests.support.cases.attachments import CATALOGUE, ITEM, Hall
 from tests.support.cases.driver import OFFICER
 from tests.support.factories.id_numbers import new_id_number
@@ -71,6 +72,18 @@ def test_each_round_has_the_documents_whole_limit(card):
     card.correct()
     assert card.list_for_officer("photo") == {first: True, second: True, third: False}
     assert card.approve()["photo"] == third
+
+
+@pytest.mark.parametrize(("has_scan", "next_step"), [(True, "correct"), (False, "take")])
+def test_the_counter_reads_what_was_wrong_and_replaces_a_scan(card, has_scan, next_step):
+    if has_scan:
+        card.add("identity")
+    missing = [{"document": "identity", "reason": "expired", "text": "The back, too."}]
+    card.act(card.number, "request_correction", missing=missing, note="Bring the new card.")
+    visit = replace(card.citizen, act="carol", client="hall", channel="hall")
+    [entry] = card.do(get_counter, actor=visit)
+    assert (entry["next"], entry["note"]) == (next_step, "Bring the new card.")
+    assert [(paper["reason"], paper["text"]) for paper in entry["papers"]] == [("expired", "The back, too.")]
 
 
 def test_a_request_frees_only_the_documents_that_it_names(card):

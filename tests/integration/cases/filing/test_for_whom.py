@@ -39,6 +39,7 @@ FOR_COMPANIES = {"audience": "organisation", "applicant": ["company_name", "cred
 SOURCES = {
     "travel": {"name": "旅游签注签发", "audience": "any"},
     "funeral": {"name": "丧葬补助金申领"},
+    "fund": {"name": "提取公积金", "result": {"effect": "pays", "benefit": "fund-withdrawal-closing"}},
     "oath": {"name": "宣誓登记", "agents": False},
     "meals": {"name": "助餐服务", "relations": ["self", "adult"]},
     "volunteer": {"name": "志愿者登记", "relations": ["self"]},
@@ -203,6 +204,38 @@ def test_a_dead_person_and_an_account_are_filed_shown_and_corrected(city):
     page = staff_client(city.replica, "civil-affairs").get(f"/cases/{number}", headers=HEADERS).text
     assert all(text in page for text in ("已去世的人 · 李大山", PAYEE["number"], "提交后有改动"))
     assert "李&lt;大山&gt;" in page.partition('id="changes"')[2].partition("</section>")[0]
+
+
+def test_a_benefit_that_is_paid_by_transfer_is_not_filed_without_an_account(city):
+    person = Applicant(city, "/items/fund/apply")
+    assert person.send(forWhom="self") == 422
+    assert "银行账号：请填写此项" in person.page.text
+    person.send(payeeAccount=PAYEE["number"], payeeHolder=PAYEE["holder"])
+    person.send()
+    number = person.place
+    assert city.call("get_case", number)["for_whom"]["account"] == PAYEE
+
+    with pytest.raises(InvalidInput, match="/for_whom/account/number"):
+        file(city, "fund", None)
+    city.act(number, "request_correction")
+    with pytest.raises(InvalidInput, match="/for_whom/account/number"):
+        city.act(number, "correct", city.citizen, for_whom={"relation": "self"})
+
+
+def test_a_page_asks_for_the_account_that_the_draft_of_an_api_client_lacks(city):
+    draft = city.begin("fund", replace(city.citizen, client="portal"), **PARENT)
+    person = Applicant(city, f"/drafts/{draft}/check")
+    assert person.send() == 422
+    person.send(payeeAccount=PAYEE["number"], payeeHolder=PAYEE["holder"])
+    assert city.call("get_case", person.place)["for_whom"]["account"] == PAYEE
+
+
+def test_the_last_page_of_any_other_payment_warns_of_an_empty_account(city):
+    person = Applicant(city, "/items/funeral/apply")
+    person.send(forWhom="self")
+    assert "还没有填写收款账户" in person.page.text
+    person.send()
+    assert city.call("get_case", person.place)["for_whom"] == {"relation": "self"}
 
 
 def test_a_service_only_for_oneself_files_that_unasked_and_refuses_no_request(city):

@@ -123,9 +123,19 @@ def test_a_line_with_one_counter_keeps_every_second_time_for_walk_ins(city, monk
 def test_an_account_has_one_booking_in_a_line_and_three_in_all(city):
     wang = person()
     assert city.book(wang) == city.book(wang)
-    assert city.book(wang, TEN) == "booked"
+    with pytest.raises(InvalidInput) as refusal:
+        city.book(wang, TEN)
+    assert refusal.value.faults[0]["value"]["starts_at"] == NINE
     assert [city.book(wang, hall=hall) for hall in "bcd"][-1] == "too-many"
     assert len(city.do(wang, booking_queries.get_own_bookings)) == 3
+
+
+def test_an_agent_does_not_learn_of_a_booking_outside_the_mandate(city):
+    wang = person()
+    city.do(wang, bookings.book, "elderly-card", "a", NINE)
+    with pytest.raises(InvalidInput) as refusal:
+        city.book(replace(wang, act="daughter", mandate=Mandate(item=ITEM)), TEN)
+    assert refusal.value.faults == [{"pointer": "/starts_at", "rule": "booked", "value": None}]
 
 
 def test_the_agent_for_a_bundle_books_for_its_part_but_not_for_the_service_alone(city):
@@ -187,7 +197,7 @@ def test_check_in_gives_one_number_and_the_call_is_sent(city, minutes, keeps_tim
     assert city.do(CLERK, booking_check_in.check_in, "a", code, now=now)["number"] == "A001"
     assert city.do(CLERK, booking_check_in.check_in_person, [wang.subject], now=now)["number"] == "A001"
     city.do(CLERK, counter_actions.choose_counter, 1, ["A"], now=now)
-    assert city.do(CLERK, counter_actions.call_next, None, now=now)["is_booked"] == keeps_time
+    assert bool(city.do(CLERK, counter_actions.call_next, None, now=now)["starts_at"]) == keeps_time
     assert city.notified("called") == [wang.subject]
 
 

@@ -12,6 +12,7 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import run_due
 from chassis.domain.calendars import published
 from chassis.domain.working_days import LOCAL
+from chassis.runtime.service import ANONYMOUS
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotPermitted, ServiceUnavailable
 from services.cases import account_erasure, account_merge, personal_data_export
@@ -21,12 +22,16 @@ from services.cases.filing.drafts.commands import begin_draft
 from services.cases.hall_queue import (
     board,
     booking_check_in,
+    booking_queries,
+    booking_times,
+    bookings,
     counter_actions,
     counter_states,
     line_schedule,
     retention,
     statistics,
     store,
+    ticket_machines,
     tickets,
 )
 from tests.support.cases.transactions import opened, transaction
@@ -210,6 +215,104 @@ def test_who_comes_early_keeps_the_time(do):
     assert do(counter_actions.call_next, None, now=later(60))["id"] == ticket["id"]
 
 
+def miss_early_call(do, *, is_missed=True, code="1"):
+    """Check in 85 minutes early, and be away when the clerk calls."""
+    book(do, starts_at=later(85), code=code, account=f"holder-{code}")
+    ticket = do(booking_check_in.check_in, HALL, code)["id"]
+    assert do(counter_actions.call_next, None)["id"] == ticket
+    assert do(counter_actions.call_next, ticket, is_missed) is None
+    return ticket
+
+
+@pytest.mark.parametrize("is_missed", [True, False], ids=["not here", "call next without a card"])
+def test_who_misses_an_early_call_is_called_at_the_booked_time(do, is_missed):
+    ticket = miss_early_call(do, is_missed=is_missed)
+    status, shown = do(board.get_ticket_status, ticket), do(board.get_board, HALL)
+    assert (status["state"], status["minutes"], shown["missed"], shown["upcoming"]) == ("waiting", 85, [], [])
+    assert [take(do)] == call_all(do)
+    take(do, now=later(80))
+    assert do(counter_actions.call_next, None, now=later(85))["id"] == ticket
+    # only the call at the booked time counts, and its holder may still return once
+    do(counter_actions.call_next, ticket, True, now=later(86))
+    assert [each["number"] for each in do(counter_actions.get_queue, now=later(86))["missed"]] == ["A001"]
+
+
+@pytest.mark.parametrize("ending", ["next", "finish"])
+@pytest.mark.parametrize(("card", "state"), [("holder", "served"), ("stranger", "waiting")])
+def test_only_the_holders_visit_uses_up_an_early_call(do, card, state, ending):
+    ticket = book(do, starts_at=later(85), code="1").id
+    do(booking_check_in.check_in, HALL, "1")
+    desk = Desk(do)
+    desk.press("next")
+    desk.read_card(card)
+    desk.press(ending)
+    assert do(board.get_ticket_status, ticket)["state"] == state
+
+
+def test_who_is_back_before_the_booked_time_need_not_wait_for_it(do):
+    ticket = miss_early_call(do)
+    desk = Desk(do)
+    assert re.search(r"A001 · 11:25.*Back in line", desk.client.get("/hall/queue?lang=en").text, re.DOTALL)
+    do(tickets.return_ticket, "A001")
+    assert do(counter_actions.call_next, None)["id"] == ticket
+    do(counter_actions.call_next, ticket, True)
+    assert do(booking_check_in.check_in, HALL, "1")["number"] == "A001"
+    assert do(counter_actions.call_next, None)["id"] == ticket
+    do(counter_actions.finish_ticket, ticket, "A")
+    assert do(counter_actions.call_next, None)["id"] == ticket, "a transfer is no missed call"
+
+
+def test_missed_early_calls_hold_up_nobody(do):
+    for code in range(counter_actions.MAX_UPCOMING):
+        miss_early_call(do, code=str(code))
+    assert [take(do)] == call_all(do)
+
+
+def test_who_misses_a_machines_early_call_checks_in_again(do):
+    places = replace(PLACES, halls={HALL: replace(PLACES.halls[HALL], machine_calls=True)})
+    key = book(do, starts_at=later(85), code="1").id
+    do(booking_check_in.check_in, HALL, "1", places=places)
+    for revision, state in enumerate(("called", "missed"), 1):
+        do(ticket_machines.report_ticket, HALL, key, "A900", state, 1, revision, places=places)
+    again = do(booking_check_in.check_in, HALL, "1", places=places, now=later(80))
+    assert (again["state"], again["starts_at"]) == ("waiting", later(85).isoformat())
+    for revision, state in enumerate(("called", "missed"), 1):
+        last = do(ticket_machines.report_ticket, HALL, key, "A901", state, 1, revision, places=places, now=later(85))
+    assert (last["number"], last["state"]) == ("A901", "missed")
+
+
+def test_the_board_has_the_clerks_order(do):
+    for _ in range(5):
+        take(do)
+    do(tickets.set_priority, "A005", True)
+    book(do, state="waiting", number="A006", arrived_at=MONDAY, starts_at=later(20))
+    for now in (MONDAY, later(20)):
+        of_clerk = [each["number"] for each in do(counter_actions.get_queue, now=now)["upcoming"]]
+        assert do(board.get_board, HALL, now=now)["upcoming"] == of_clerk
+
+
+def test_a_given_up_number_offers_a_new_booking(do):
+    ticket = book(do, code="1", item="residence-permit").id
+    do(booking_check_in.check_in, HALL, "1")
+    do(tickets.give_up_ticket, ticket)
+    desk = Desk(do)
+    desk.read_card("holder")
+    assert f'href="/halls/{HALL}/book"' in desk.client.get(f"/tickets/{ticket}").text
+    assert "/items/residence-permit/book?hall=" in desk.client.get(f"/hall/visit/bookings/{ticket}").text
+
+
+def test_a_second_booking_in_a_line_names_the_first(do):
+    first = book(do, code="1", item="elderly-card", starts_at=later(60)).id
+    desk = Desk(do)
+    desk.read_card("holder")
+    chosen = {"hall": HALL, "starts_at": later(120).isoformat()}
+    page = desk.client.post("/hall/visit/items/residence-permit/book?lang=en", data=chosen, headers={"Origin": BASE})
+    error = page.text.partition('role="alert"')[2].partition("</p>")[0]
+    assert page.status_code == 409
+    assert "11:00" in error
+    assert f'href="/hall/visit/bookings/{first}"' in error
+
+
 def test_a_full_day_gives_a_number_only_if_a_clerk_insists(do):
     late = MONDAY.replace(hour=23, minute=40)
     assert [take(do, now=late), take(do, now=late)] == ["A001", "A002"]
@@ -351,10 +454,15 @@ class Desk:
             counter_actions.begin_visit,
             counter_actions.set_counter_state,
             tickets.take_ticket,
+            board.get_ticket_status,
+            booking_queries.get_booking,
+            booking_times.get_free_times,
+            bookings.book,
         ):
             self.rpc.answers[f"cases.{each.__name__}"] = lambda *args, each=each, **more: do(
-                each, *args, actor=self.rpc.calls[-1][2], **more
+                each, *args, actor=self.rpc.calls[-1][2] or ANONYMOUS, **more
             )
+        self.rpc.answers["cases.book_time"] = self.rpc.answers.pop("cases.book")
 
     @staticmethod
     def _token(**claims):

@@ -186,6 +186,11 @@ class ChangingDay(RuleBasedStateMachine):
     @rule(counter=counters)
     def call(self, counter):
         if counter in self.at_counter:
+            # whoever was called has come
+            accounts = {ticket.id: ticket.account for ticket in self.load("called")}
+            account = accounts.get(self.at_counter[counter]) or "visitor"
+            visitor = Actor(account, "hall", "hall", act=CLERKS[counter].subject, hall="a")
+            counter_actions.begin_visit(self.tx(visitor))
             called = counter_actions.call_next(self.tx(CLERKS[counter]), self.at_counter[counter])
             self.at_counter[counter] = called and called["id"]
             if called:

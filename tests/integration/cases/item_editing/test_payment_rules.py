@@ -148,7 +148,7 @@ def test_a_guardian_is_asked_unless_a_payment_concerns_only_the_applicant(city):
 def claim(city, code, client="web", **invoices):
     """Return the case, and the warnings that its approval needed."""
     answers = {name: value for name, value in city.example(code).items() if not name.startswith("invoice")}
-    number = city.apply_for(code, answers | city.become_citizen(client) | invoices)
+    number = city.apply_for(code, answers | city.become_citizen(client) | invoices, for_whom=city.name_account())
     digest = city.call("get_result_draft", number, actor=city.officer)["digest"]
     details = {"note": None, "result": {"digest": digest, "payment": {"amount": "800", "period": "once"}}}
     try:

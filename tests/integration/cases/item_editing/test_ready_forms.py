@@ -91,7 +91,8 @@ def test_programs_file_without_the_additions_but_approve_with_them(office, form)
 def test_no_more_is_paid_than_was_applied_for(office):
     code = "ready-fund-withdrawal-housing"
     office.confirm(code)
-    number = office.apply_for(code, office.example(code, amount_wished="800", **office.become_citizen()))
+    answers = office.example(code, amount_wished="800", **office.become_citizen())
+    number = office.apply_for(code, answers, for_whom=office.name_account())
     with pytest.raises(InvalidInput, match="x-at-most"):
         office.approve(number, payment={"amount": "800.01", "period": "once"})
     office.approve(number, payment={"amount": "800", "period": "once"})
@@ -105,7 +106,7 @@ def test_the_officer_is_warned_if_both_parents_claim_a_childs_costs(office):
     def claim(invoice):
         office.become_citizen()
         form = answers | {"invoices": [{"id": "r1", "number": invoice}]}
-        number = office.apply_for(code, form, for_whom={"relation": "child"})
+        number = office.apply_for(code, form, for_whom=office.name_account(relation="child"))
         digest = office.call("get_result_draft", number, actor=office.officer)["digest"]
         result = {"digest": digest, "checked": True, "payment": {"amount": "800", "period": "once"}}
         office.act(number, "accept_and_approve", note=None, granted={}, result=result, confirmed=["other-person"])
@@ -119,7 +120,9 @@ def test_the_officer_is_warned_if_both_parents_claim_a_childs_costs(office):
 def test_the_officer_is_warned_if_a_death_was_paid_for_under_another_name_of_the_benefit(office):
     def claim(code, deceased):
         answers = office.example(code, **office.become_citizen())
-        number = office.apply_for(code, answers, for_whom={"relation": "deceased", "person": {"name": deceased}})
+        number = office.apply_for(
+            code, answers, for_whom=office.name_account(relation="deceased", person={"name": deceased})
+        )
         digest = office.call("get_result_draft", number, actor=office.officer)["digest"]
         result = {"digest": digest, "checked": True, "payment": {"amount": "800", "period": "once"}}
         office.act(number, "accept_and_approve", note=None, granted={}, result=result, confirmed=["other-person"])

@@ -13,15 +13,18 @@ from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue.item_result import ItemResult
 from services.cases.core.for_whom.domain import BankAccount, ConcernedPerson
 from services.cases.documents.results import store
+from services.cases.documents.results.drafts import completion
 from services.cases.documents.results.particulars import Particulars, Payment
 from services.cases.lists.granted_cases import queries
 from tests.support.cases import offers
 from tests.support.cases.driver import CLERK, NOW, OFFICER, SUPERVISOR
 from tests.support.cases.grounds import stored_as_unconfirmed
+from tests.support.cases.places import read_places
 from tests.support.cases.results import ResultDriver
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import RESULTS
 from tests.support.factories.id_numbers import new_id_number
+from tests.support.servers.old_schemas import migrate_again
 
 WEEKS = itertools.count()
 INVOICES = itertools.count(10_000_000)
@@ -124,6 +127,30 @@ def test_an_approval_after_a_refusal_is_new(office):
     assert [office.kinds(0), office.kinds(1)] == [[], ["new"]]
 
 
+@pytest.mark.parametrize("taker", [{"to": "civil-affairs"}, {"region": "511603"}])
+def test_a_row_stays_with_the_office_that_has_granted(office, taker):
+    payer = replace(office.officer, region="511602")
+    number = office.grant()
+    office.reopen(number, 1)
+    office.given(places=read_places()).act(
+        number, "transfer", at=office.on(1), details={"to": payer.department} | taker
+    )
+    other = replace(payer, department=taker.get("to", payer.department), region=taker.get("region", payer.region))
+
+    def read(day, actor):
+        return [(row["kind"], row["document"]) for row in office.table(day, actor)["rows"]]
+
+    assert read(1, payer) == [("revoked", f"{number}-1")]
+    assert read(1, other) == []
+    office.approve_anyway(number, other, at=office.on(2), granted={"amount": "120"})
+    assert [read(day, payer) for day in (0, 1, 2)] == [[("revoked", f"{number}-1")]] * 2 + [[]]
+    assert [read(day, other) for day in (0, 1, 2)] == [[], [], [("transferred", f"{number}-2")]]
+    with office.database.transaction() as session:
+        session.exec_driver_sql("ALTER TABLE results DROP COLUMN region")
+        migrate_again(session, "cases", "regions_of_results")
+    assert [len(read(0, actor)) for actor in (payer, other)] == [1, 0]
+
+
 def test_a_revocation_is_in_the_table_of_its_day_and_has_no_account(office):
     office.revoke_on(office.grant(), 3)
     [row] = office.table(3)["rows"]
@@ -148,7 +175,9 @@ def test_a_day_ends_at_the_citys_midnight(office):
     assert [office.kinds(1), office.kinds(2)] == [["replaced"], ["correction"]]
 
 
-def test_a_payment_without_an_amount_stands_apart(office):
+def test_a_payment_without_an_amount_stands_apart(office, monkeypatch):
+    # an approval of 0 is refused, but earlier releases have stored such results
+    monkeypatch.setattr(completion, "_list_zero_payment", lambda _: ())
     office.grant("0")
     assert office.kinds(0) == ["no-amount"]
 

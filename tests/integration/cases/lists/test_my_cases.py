@@ -87,7 +87,7 @@ def test_what_an_office_waits_for_comes_first_and_then_what_ends(person):
     ending = person.grant("residence-permit", NOW - timedelta(days=350))
     person.run("UPDATE cases SET delivered_by = 'download' WHERE number = :number", number=ending)
     person.begin("sole-trader")
-    granted = person.grant("elderly-card")
+    granted = person.grant("elderly-card", delivery="hall", postal_code=None)
     later, sooner = person.file("sole-trader"), person.file("medical-reimbursement")
     person.act(later, "request_correction", missing=[{"text": "call us"}], until="2026-03-20")
     person.act(sooner, "request_correction", missing=[{"text": "call us"}], until="2026-03-10")
@@ -120,7 +120,7 @@ def test_the_overview_names_missing_documents_but_no_free_text_of_an_officer(per
 
 
 def test_what_was_answered_fetched_or_applied_for_again_waits_no_longer(person):
-    number, granted = person.file(), person.grant("elderly-card")
+    number, granted = person.file(), person.grant("elderly-card", delivery="hall", postal_code=None)
     person.grant("residence-permit", NOW - timedelta(days=350))
     person.act(number, "request_correction", missing=[{"text": "call us"}])
     assert {kind for kind, _ in kinds(person.overview())} == {"correct", "fetch"}
@@ -203,9 +203,10 @@ def test_a_card_that_is_ready_is_not_offered(person):
     assert person.offered(NOW + timedelta(hours=2)) == [("newborn-insurance", "result")]
 
 
-def test_a_renewal_is_offered_before_it_becomes_a_waiting_task(person):
+def test_a_renewal_is_not_suggested_before_its_period_opens(person):
     person.grant(at=NOW - timedelta(days=300))
-    assert person.offered() == [("residence-permit", "end")]
+    assert person.offered() == []
+    assert "renew" not in {kind for kind, _ in kinds(person.overview())}
     later = NOW + timedelta(days=40)
     assert person.offered(later) == []
     assert "renew" in {kind for kind, _ in kinds(person.overview(later))}
@@ -290,3 +291,23 @@ def test_a_clerk_sees_the_next_act_of_each_open_case(person):
 def test_only_a_clerk_who_acts_for_the_person_at_the_counter_sees_it(cases_database, actor):
     with opened(cases_database, actor=actor) as tx, pytest.raises(NotPermitted):
         at_counter_queries.get_counter(tx)
+
+
+def test_lists_and_the_progress_say_that_a_document_is_missing(person):
+    def read():
+        with counting(person.database) as statements:
+            rows = person.by_state()["under_way"]["items"]
+        return {row["number"]: row.get("lacking", 0) for row in rows}, len(statements)
+
+    case = person.submit_form("residence-permit")
+    number = case["number"]
+    missing = person.call("get_case_file", number)["documents"]["missing"]
+    lacking, cost = read()
+    assert lacking[number] == len(missing) > 0
+    assert person.overview()["under_way"]["items"][0]["lacking"] == len(missing)
+    assert person.call("get_progress", number, case["progress_code"])["lacks_documents"]
+    other = person.file("sole-trader")
+    assert read()[1] == cost
+    person.act(number, "accept")
+    assert [each for each, count in read()[0].items() if count] == [other]
+    assert "lacks_documents" not in person.call("get_progress", number, case["progress_code"])

@@ -381,7 +381,8 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         city.run("CREATE TABLE result_entries (number text, content bytea)")
         city.run("CREATE TABLE case_notices (id uuid, number text, sequence integer, content bytea, code_hash bytea)")
         city.run("CREATE TABLE erasures (number text, status text)")
-        city.run("ALTER TABLE results ADD shape text NOT NULL DEFAULT ''")
+        city.run("ALTER TABLE results ADD shape text NOT NULL DEFAULT '', ADD region text")
+        city.run("ALTER TABLE evidence ADD objection bytea")
         reopened, inherited = (city.file(february) for _ in range(2))
         city.act(reopened, "accept_and_refuse", february, "no")
         case = case_store.load_case(session, inherited)
@@ -417,6 +418,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         city.run("ALTER TABLE case_history DROP responsible; DROP TABLE counting_position")
         city.run("ALTER TABLE cases DROP for_whom, DROP begun_from; DROP TABLE result_entries, case_notices, erasures")
         city.run("DROP TABLE proof_seals; ALTER TABLE cases DROP is_by_representative, DROP held_until")
+        city.run("ALTER TABLE results DROP region; ALTER TABLE evidence DROP objection")
     migrate("cases")
     with old_database.transaction() as session:
         city.session = session

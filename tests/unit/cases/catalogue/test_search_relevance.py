@@ -62,6 +62,27 @@ def test_query_to_cancel_or_replace_something_is_marked_uncertain(q):
     assert result["uncertain"]
 
 
+@pytest.mark.parametrize(
+    ("q", "referral"),
+    [
+        ("丢了社保卡", "social-card"),
+        ("孩子社保卡丢了", "social-card"),
+        ("I lost my social security card", "social-card"),
+        ("改户口", "household-register"),
+        ("丢了营业执照", "business"),
+    ],
+)
+def test_who_has_lost_or_changes_something_is_not_shown_how_to_get_a_first_one(q, referral):
+    result = search(q)
+    assert (result["elsewhere"][0]["code"], result["items"], result["uncertain"]) == (referral, [], False)
+
+
+@pytest.mark.parametrize("q", ["交医保", "医保", "换社保卡"])
+def test_a_service_for_newborns_is_not_first_unless_the_query_names_a_child(q):
+    assert first(q).startswith("elsewhere/")
+    assert first(f"给宝宝{q}").startswith("newborn-")
+
+
 def test_first_result_after_filtering_decides_the_uncertainty():
     """A filter leaves out the best result, and the next one only shares a word with the search."""
     typed = "孙子满月了还没上户口"

@@ -43,7 +43,11 @@ def compared(old, young):
 def test_a_group_that_is_sent_back_more_often_stands_out():
     (item,) = compared(Sums(100, 40, 10, 50, 300), Sums(200, 20, 20, 20, 500))
     young, old = item["groups"]
-    assert (old["value"], old["decided"], old["corrected"]) == ("from-60", 100, {"share": 0.4, "bound": None})
+    assert (old["value"], old["decided"], old["corrected"]) == (
+        "from-60",
+        100,
+        {"share": 0.37, "bound": "at_least", "upper": 0.44},
+    )
     assert (old["worse"], young["worse"]) == (["corrected", "at_counter"], [])
 
 

@@ -11,6 +11,7 @@ from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEnt
 from chassis.domain.withholding import NOT_APPLICABLE
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.result_fields import AT_MOST, LICENCE_NUMBER, LIMITS_PAYMENT, VALID_UNTIL
+from services.cases.core.holdings.scope import is_payment
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
@@ -26,9 +27,9 @@ from services.cases.documents.results.drafts import (
     stated_values,
 )
 from services.cases.documents.results.drafts.licence_warnings import list_changed
-from services.cases.documents.results.edits import Edits, make_fault, read_edits
+from services.cases.documents.results.edits import PAYS_NOTHING, Edits, make_fault, read_edits
 from services.cases.documents.results.granted_fields import require_granted
-from services.cases.documents.results.money_format import number_in
+from services.cases.documents.results.money_format import find_paid_amounts, number_in
 from services.cases.rules.workflow import renewal
 from services.cases.rules.workflow.action_context import Details
 
@@ -64,7 +65,7 @@ def complete(tx: Transaction, basis: Basis, sent: Details, note: str | None) -> 
         faults += payment_consistency.list_contradictions(payment, granted)
         edits = replace(edits, payment=payment)
     draft = compose(tx, basis, Entries(granted, edits, note, sent.newer or renewal.ASK))
-    if faults := [*_list_change_faults(tx, draft, edits), *faults, *_list_amount_faults(draft)]:
+    if faults := [*_list_change_faults(tx, draft, edits), *faults, *_list_amount_faults(tx, draft)]:
         raise InvalidInput(faults)
     return draft
 
@@ -73,7 +74,7 @@ def complete_automatically(tx: Transaction, basis: Basis, sent: Details) -> Draf
     """Nobody reads the draft, so nothing is asked. The checks in `filing.automatic` take the place of the entries."""
     granted = require_granted(tx, basis.case, basis.plan, sent.granted or {})
     draft = compose(tx, basis, Entries(granted, newer=renewal.ASK))
-    if faults := list(_list_amount_faults(draft)):
+    if faults := list(_list_amount_faults(tx, draft)):
         raise InvalidInput(faults)
     return draft
 
@@ -126,13 +127,22 @@ def _list_past_day(shown: Draft, edits: Edits, pointer: str) -> Iterator[Fault]:
         yield Fault(pointer=pointer, rule="formatMinimum", value=earliest.isoformat())
 
 
-def _list_amount_faults(draft: Draft) -> Iterator[Fault]:
+def _list_amount_faults(tx: Transaction, draft: Draft) -> Iterator[Fault]:
     amounts = draft.amounts
+    if is_payment(tx.catalogue, draft.basis.item):
+        yield from _list_zero_payment(draft)
     yield from payment_consistency.list_wrong_parts(list(amounts.values()), draft.entries.granted)
     # Of several amounts, one may be a total of costs, which is rightly above what was applied for.
     if amounts:
         pointer = min(amounts, key=amounts.__getitem__)
         yield from _list_excess(draft.basis, pointer, amounts[pointer])
+
+
+def _list_zero_payment(draft: Draft) -> Iterator[Fault]:
+    """To pay nothing is a refusal, which owes the applicant a reason and a remedy."""
+    paid = find_paid_amounts(draft.basis.plan.granted, draft.entries.granted)
+    if paid and not any(paid.values()):
+        yield Fault(pointer=f"/granted/{next(iter(paid))}", rule=PAYS_NOTHING, value=True)
 
 
 def _list_excess(basis: Basis, pointer: str, amount: Decimal) -> Iterator[Fault]:

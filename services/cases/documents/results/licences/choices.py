@@ -16,6 +16,7 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT, Effect
 from services.cases.core import access_log
+from services.cases.core.renewal_period import find_renewal_period
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain
 from services.cases.documents.results.domain import Licence, Result
@@ -173,10 +174,16 @@ def get_licence_choices(tx: Transaction, item: str) -> LicenceChoices:
                 "label": labels[result.document_number],
                 "issued_on": result.issued_on.isoformat(),
                 "valid_until": result.valid_until.isoformat() if result.valid_until else None,
+                "renewable_from": _describe_opening(tx, result),
             }
             for result in (licence.result for licence in held)
         ]
     }
+
+
+def _describe_opening(tx: Transaction, result: Result) -> str | None:
+    period = find_renewal_period(tx, result.term)
+    return period.opens_on.isoformat() if period else None
 
 
 def offer(tx: Transaction, described: dict[str, Any], holder: str, answers: Mapping[str, Any]) -> dict[str, Any]:

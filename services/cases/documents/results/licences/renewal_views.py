@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from chassis.domain.responses.case_file import CaseFile
-from chassis.domain.responses.renewals import CaseRenewal, RenewalDeadline, RenewalState
+from chassis.domain.responses.renewals import CaseRenewal, DraftRenewal, RenewalDeadline, RenewalState
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.renewal_period import find_renewal_period, is_renewable
 from services.cases.core.transaction import Transaction
@@ -45,11 +45,22 @@ def describe_state(tx: Transaction, result: Result) -> RenewalState:
 
 
 def describe_draft(tx: Transaction, item: ServiceItem, holder: str, answers: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what the item of a draft gains if its answers renew a licence with a known deadline."""
-    if not pending_renewals.has_legal_deadline(item) or choices.find_effect(item, answers) != "renews":
+    """Return what the item of a draft gains if its answers renew a licence."""
+    if choices.find_effect(item, answers) != "renews":
         return {}
     licence = choices.load_chosen(tx, item, holder, answers)
-    return {"renewal": describe_deadline(tx, licence.result.term)} if licence else {}
+    if licence is None:
+        return {}
+    term = licence.result.term
+    return {"renewal": DraftRenewal(**describe_deadline(tx, term), too_early_until=describe_wait(tx, term))}
+
+
+def describe_wait(tx: Transaction, term: Term) -> str | None:
+    """Return the day on which the period opens, if that is still to come."""
+    period = find_renewal_period(tx, term)
+    if period is None or period.is_open(filing_day(tx.now)):
+        return None
+    return period.opens_on.isoformat()
 
 
 def add_to_case(tx: Transaction, file: CaseFile, case: Case) -> None:

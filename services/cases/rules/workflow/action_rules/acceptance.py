@@ -20,6 +20,7 @@ from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.effects import enter_step
 from services.cases.rules.workflow.event_details import iso
 from services.cases.rules.workflow.procedure import Procedure, Step
+from services.cases.rules.workflow.roles import is_officer
 from services.cases.rules.workflow.states import ANSWERED, CITIZEN, COUNTER, OFFICER, PARTNER, STAFF
 
 MAX_ANSWER_DAYS: Final = 366
@@ -31,10 +32,21 @@ class Accept(Action):
         return not procedure.waits(step)
 
     def effect(self, context: ActionContext, moved: Case) -> Fields:
-        return enter_step(context, context.procedure.after_acceptance.code)
+        step = context.procedure.after_acceptance
+        fields = enter_step(context, step.code)
+        if fields["handler"] == moved.handler and _may_assignee_continue(context, step):
+            fields["assignee"] = moved.assignee
+        return fields
 
     def history_details(self, context: ActionContext, moved: Case) -> Fields:
         return {"deemed_on": iso(context.deemed_on)}
+
+
+def _may_assignee_continue(context: ActionContext, step: Step) -> bool:
+    """A step of the applicant belongs to nobody, so that any counter can confirm it."""
+    if context.case.assignee != context.actor.hand or step.another_officer or context.procedure.waits(step):
+        return False
+    return step.role != OFFICER or is_officer(context.actor, context.case)
 
 
 class AcceptProvisionally(Accept):

@@ -127,6 +127,25 @@ def test_the_holder_is_reminded_well_before_the_deadline_and_reads_it(hall):
             assert (view["renew_by"], view["is_past_renew_by"]) == (DEADLINE, is_past)
 
 
+@pytest.mark.parametrize("code", [MINING, "local-licence"])
+def test_the_holder_reads_before_filing_that_the_period_has_not_opened(cases_database, code):
+    hall = Mines(cases_database, code=code)
+    licence = hall.issue()
+    early = hall.on("2026-11-30")
+    draft = early.begin("mine-renew", held_licence=f"{licence}-1")
+    assert early.call("get_draft", draft)["item"]["renewal"]["too_early_until"] == OPENS
+    assert early.call("get_licence_choices", "mine-renew")["items"][0]["renewable_from"] == OPENS
+    assert hall.on(OPENS).call("get_draft", draft)["item"]["renewal"]["too_early_until"] is None
+
+
+def test_the_renewal_button_continues_a_draft_that_was_begun_at_the_service(hall):
+    licence, other = hall.issue(), hall.issue()
+    due = hall.on(OPENS)
+    draft = due.begin("mine-renew", held_licence=f"{licence}-1")
+    assert due.call("renew_certificate", f"{licence}-1", None)["draft"] == draft
+    assert due.call("renew_certificate", f"{other}-1", None)["draft"] != draft
+
+
 @pytest.mark.parametrize(("confirmed_on", "reminded_on"), [("2026-06-01", OPENS), ("2026-12-20", "2026-12-21")])
 def test_a_scheduled_reminder_follows_a_family_that_is_confirmed_later(hall, confirmed_on, reminded_on):
     before = hall.given(catalogue=family(hall.department, is_confirmed=False))
@@ -145,6 +164,7 @@ def test_a_timely_renewal_is_deemed_granted_and_its_approval_leaves_no_gap(hall)
     hall.on("2027-02-10").act(renewal, "suspend", reason="inspection")
     assert hall.on(LAST_DAY).call("get_result", licence)["is_deemed_renewed"] is False
     assert hall.state(licence) == "deemed"
+    assert [hall.on(day).call("get_case", licence)["outcome"] for day in (LAST_DAY, AFTER)] == ["approved", "renewing"]
     assert hall.on(AFTER).verify(licence)["valid_until"] == LAST_DAY
     assert hall.on(AFTER).do(queries.list_few_certificates, hall.citizen.subject, [MINING]) == []
     late = hall.on("2027-04-01")

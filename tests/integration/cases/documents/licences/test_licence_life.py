@@ -149,6 +149,8 @@ def test_one_of_two_licences_is_changed_and_cancelled_and_reopening_restores_it(
     decision = office.do(get_result, ended)
     assert (decision["form"], decision["valid_until"], office.states(ended)["位置"]) == ("decision", None, "东塘")
     assert office.statuses(east, changed, west) == ["superseded", "revoked", "valid"]
+    outcomes = [office.call("get_case", number)["outcome"] for number in (east, changed, west)]
+    assert outcomes == ["replaced", "cancelled", "approved"]
     assert office.choices("pond-end") == {f"{west}-1"}
 
     assert refusal(office.act, changed, "reopen") == [("reopenFollowed", ended)]

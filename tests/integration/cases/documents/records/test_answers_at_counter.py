@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import text
 
 from onehall.contracts.errors import NotPermitted, TooManyAttempts
 from services.cases.catalogue.links.model import Links, ResultLink
@@ -96,6 +97,9 @@ def test_a_clerk_hands_out_the_answer_of_a_closed_account_once(office):
     answered, pending = answer(office), office.apply("proof")
     with pytest.raises(NotPermitted):
         office.call("get_result", answered, actor=office.clerk)
+    with office.database.transaction() as session:
+        # imported and very old cases have no such record
+        session.execute(text("DELETE FROM case_filers WHERE number = :number"), {"number": answered})
     office.do(lambda tx: mark_closed(tx, office.citizen.subject))
     assert office.approve(pending, granted_line=SECRET, concerns_nobody=True) == {}
     for number in (answered, pending):

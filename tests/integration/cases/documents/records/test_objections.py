@@ -143,3 +143,13 @@ def test_the_source_gets_one_private_message_without_the_case_or_values(person):
 
     rpc.answers["rating.write_message"] = TooManyAttempts(360)
     assert post()["unsent"] == "rate-limit"
+
+
+def test_an_objection_is_shown_first_and_confirmed_before_an_approval(person):
+    number = person.submit(person.fetch())
+    dispute(person, {"number": number})
+    first = person.open(f"/cases/{number}").partition('class="oh-first"')[2].partition("</section>")[0]
+    assert "申请人有异议" in first
+    with pytest.raises(InvalidInput, match="disputed:m-1"):
+        person.approve_anyway(number, SUPERVISOR, action="accept_and_approve", confirmed=[])
+    assert person.approve_anyway(number, SUPERVISOR, action="accept_and_approve")["status"] == "closed"

@@ -163,7 +163,9 @@ def test_in_a_bundle_a_record_joins_only_its_own_part(person):
     for document in person.call("get_draft", draft)["documents"]["missing"]:
         assert document != "m-1"
         person.upload({"draft": draft}, document)
-    joint = person.call("submit_joint_application", "restaurant", person.answers, draft)
+    joint = person.call(
+        "submit_joint_application", "restaurant", person.answers, draft, options={"for_whom": person.name_account()}
+    )
     numbers = {part["item"]: part["number"] for part in joint["parts"]}
 
     assert shows_balance(person.read_case(numbers["linked"]))
@@ -328,7 +330,7 @@ def test_what_a_record_has_filled_in_is_emptied_for_a_relative(person):
 def test_a_case_that_is_corrected_to_be_for_a_relative_loses_the_record(retiree):
     number = retiree.submit(retiree.fetch())
     retiree.act(number, "request_correction", missing=[{"text": "是为谁申请的？"}])
-    for_whom = {"relation": "adult", "person": {"name": "陈老汉", "id_number": new_id_number()}}
+    for_whom = retiree.name_account(relation="adult", person={"name": "陈老汉", "id_number": new_id_number()})
     retiree.act(number, "correct", retiree.citizen, for_whom=for_whom)
     assert retiree.call("list_documents", {"number": number})["fetched"] == []
     assert "balance" not in retiree.call("get_result_draft", number, actor=SUPERVISOR)

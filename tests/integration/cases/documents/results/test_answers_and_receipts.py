@@ -271,7 +271,7 @@ def test_the_archive_records_a_receipt_and_no_approval(office):
     batch = office.client.get("/department/archive/batch", params=query, headers=CHINESE)
     package = open_package(batch)
     transfer_list = ZipFile(io.BytesIO(batch.content)).read("transfer-list.csv").decode()
-    assert package.record["outcome"] == "approved"
+    assert package.record["outcome"] == "acknowledged"
     for text in (package.text, transfer_list, page.partition("<table")[2]):
         assert find_approvals(text) == []
         assert "已出具回执" in text

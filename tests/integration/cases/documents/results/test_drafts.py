@@ -112,7 +112,7 @@ def test_a_payment_needs_its_amount_and_its_person(office):
 @pytest.mark.parametrize("amount", ["0", "-5", "1.234", "三千", "1e3", "9" * 40])
 def test_a_wrong_amount_approves_nothing(office, amount):
     faults = office.approve(office.apply("pension"), payment={"amount": amount, "period": "once"})
-    assert faults == {"/result/payment/amount": "paymentAmount"}
+    assert faults == {"/result/payment/amount": "paysNothing" if amount == "0" else "paymentAmount"}
 
 
 def test_a_decision_states_the_account_and_may_state_no_sum(office):

@@ -104,6 +104,21 @@ def test_concurrent_renewals_create_one_draft(holder):
     assert len(holder.ask(drafts.list_drafts, None)["items"]) == 1
 
 
+def test_the_button_continues_the_draft_for_the_same_person_that_was_begun_at_the_service(holder):
+    number = holder.granted()
+    own = {name: PERMIT["example"][name] for name in ("full_name", "id_number")}
+    draft = holder.begin("residence-permit", at=IN_TIME, **own)
+    holder.begin("residence-permit", at=IN_TIME, full_name="张建国", id_number="110105194901010013")
+    assert holder.renew(number)["draft"] == draft
+    assert holder.draft(draft)["form"]["current_address"] == PERMIT["example"]["current_address"]
+
+
+def test_applying_again_too_early_says_from_when_the_certificate_can_be_renewed(holder):
+    number = holder.granted(full_name="张建国", id_number="110105194901010013")
+    (existing,) = holder.start()["existing"]
+    assert existing["too_early_until"] == holder.call("get_certificate", f"{number}-1")["renewable_from"]
+
+
 def test_what_was_changed_in_the_draft_stays_when_the_button_is_pressed_again(holder):
     number = holder.granted()
     draft = holder.renew(number)["draft"]
@@ -223,6 +238,7 @@ def test_who_holds_a_permit_is_led_to_it_and_near_its_end_to_the_renewal(holder)
             "case": number,
             "valid_until": ENDS.isoformat(),
             "may_renew": may_renew,
+            "too_early_until": None if may_renew else "2027-01-31",
         }
     assert holder.start(at=datetime(2027, 3, 4, tzinfo=UTC))["hindrances"] == []
 

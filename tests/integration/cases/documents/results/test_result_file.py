@@ -144,6 +144,37 @@ def test_only_the_officer_who_has_the_case_changes_its_file(desk):
     assert desk.send(RIGHT, f"cases/{desk.number}", document="_result").status_code == 422
 
 
+def test_a_page_replaces_no_file_of_a_colleague_that_it_has_not_shown(desk):
+    right = desk.upload(RIGHT).json()["id"]
+
+    def begin(shown, actor):
+        return desk.call("begin_attachment", {"result": desk.number, "shown": shown}, "", "a.pdf", 10, actor=actor)
+
+    with pytest.raises(ActionNotAllowed):
+        begin("", SUPERVISOR)
+    assert begin(right, SUPERVISOR)["id"]
+    assert begin("", OFFICER)["id"]
+
+
+def test_a_page_approves_only_with_the_file_that_it_has_shown_or_sent(desk):
+    def approve(shown):
+        digest = desk.page(OFFICER)["result_draft"]["digest"]
+        return desk.approve_anyway(action="accept_and_approve", result={"digest": digest, "shown_file": shown})
+
+    right = desk.upload(RIGHT).json()["id"]
+    desk.upload(WRONG, DAN | {"sub": "mei"}).raise_for_status()
+    for shown in (right, ""):
+        with pytest.raises(InvalidInput, match="draftChanged"):
+            approve(shown)
+    desk.remove().raise_for_status()
+    with pytest.raises(InvalidInput, match="draftChanged"):
+        approve(right)
+
+    desk.upload(RIGHT).raise_for_status()
+    approve("")
+    assert desk.download().content == RIGHT
+
+
 def test_file_that_has_not_passed_its_check_stops_the_approval(desk):
     desk.scanner.is_down = True
     desk.upload(PDF + b"% " + EICAR).raise_for_status()

@@ -119,9 +119,9 @@ def test_people_are_asked_to_come_when_the_office_says_so(cases_database):
     with pytest.raises(NotPermitted):
         permit.act("announce_collection", permit.citizen)
     assert 'value="announce_collection"' in permit.page(permit.dan).text
-    assert "结果已经办好" not in permit.page(permit.dan).text
+    assert "办理结果现在可以领取" not in permit.page(permit.dan).text
     permit.act("announce_collection")
-    assert "结果已经办好" in permit.page(permit.dan).text
+    assert "办理结果现在可以领取" in permit.page(permit.dan).text
     assert permit.to_fetch() == [permit.number]
     assert "纸质《居民身份证》已经可以领取" in permit.page(permit.citizen).text
     assert permit.printed() == before

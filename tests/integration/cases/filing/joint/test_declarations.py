@@ -11,6 +11,7 @@ from sqlalchemy import text
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput
 from services.cases import personal_data_export
+from services.cases.casework import joint_case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.declarations import commands as declaration_commands
@@ -203,6 +204,19 @@ def test_a_part_where_the_document_is_optional_gets_no_declaration(birth):
     assert birth.declared(INSURANCE) == []
     birth.act_on_part(INSURANCE, "request_correction", details={"missing": [{"document": CARDS}]})
     assert CARDS in birth.documents()["missing"], "staff have asked for the document"
+
+
+def test_an_optional_document_is_required_while_a_part_waits_for_it(birth):
+    def is_required():
+        documents = birth.do(joint_case_file.with_documents, birth.read())["asked_documents"]
+        return next(each["required"] for each in documents if each["code"] == CARDS)
+
+    birth.catalogue = altered(INSURANCE, CARDS, required=False)
+    birth.file(declarations=[CARDS])
+    birth.whole("withdraw", REGISTRATION)
+    assert not is_required()
+    birth.act_on_part(INSURANCE, "request_correction", details={"missing": [{"document": CARDS}]})
+    assert is_required()
 
 
 def test_what_the_form_offers_for_another_part_may_be_ticked(birth):

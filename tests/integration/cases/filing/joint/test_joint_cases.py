@@ -1,6 +1,7 @@
 """Joint cases over a real PostgreSQL: one form makes several cases, some parts wait for others, and nothing is lost or
 duplicated."""
 
+import json
 import threading
 import uuid
 from concurrent.futures import ThreadPoolExecutor
@@ -155,6 +156,69 @@ def test_a_part_cannot_be_approved_while_its_prerequisite_is_reopened_or_refused
     birth.act_on_part(REGISTRATION, "approve")
     assert shown() == ([], True, True)
     birth.act_on_part(CARD, "approve")
+
+
+def list_stopped(birth):
+    """Return the parts of which the applicant is told that they do not begin."""
+    query = "SELECT body FROM outbox WHERE routing_key LIKE 'joint.part-not-begun%' AND strpos(body, :number) > 0"
+    with birth.database.transaction() as session:
+        bodies = session.execute(text(query), {"number": birth.number}).scalars().all()
+    return [json.loads(body)["data"]["item"] for body in bodies]
+
+
+@pytest.mark.parametrize("ending", ["refuse", "not_accept", "withdraw", "lapse"])
+def test_the_applicant_is_told_once_that_a_part_does_not_begin(birth, ending):
+    birth.file()
+    if ending == "refuse":
+        birth.decide(REGISTRATION, "refuse")
+    elif ending == "not_accept":
+        birth.act_on_part(REGISTRATION, "not_accept")
+    elif ending == "withdraw":
+        birth.whole("withdraw", REGISTRATION)
+    else:
+        birth.act_on_part(REGISTRATION, "request_correction")
+        birth.pass_time(NOW + timedelta(days=60))
+    assert list_stopped(birth) == [CARD]
+    birth.decide(INSURANCE)
+    assert list_stopped(birth) == [CARD]
+    assert birth.read()["outcome"] == "partly_approved"
+    (joint,) = {json.dumps(row["joint_case"]) for row in birth.call("list_by_state")["done"]["items"]}
+    assert json.loads(joint)["not_begun"] == [birth.parts()[CARD]["item_name"]]
+
+
+def test_who_withdraws_everything_is_not_told_that_a_part_does_not_begin(birth):
+    birth.file()
+    assert birth.whole("withdraw")["outcome"] == "withdrawn"
+    assert list_stopped(birth) == []
+
+
+def test_the_number_of_a_bundle_reaches_its_applicant_and_leads_to_its_page(birth):
+    birth.file()
+    sender = Actor("notify", "notify", scopes=("contacts",))
+    first = birth.parts()[REGISTRATION]["number"]
+    standing = birth.call("list_standing", [birth.number, first], actor=sender)
+    assert all(facts.pop("progress_link") for facts in standing.values())
+    assert standing[birth.number] == standing[first]
+    with pytest.raises(NotFound) as own:
+        birth.read_case(birth.number, birth.citizen)
+    with pytest.raises(NotFound) as strangers:
+        birth.read_case(birth.number, Actor("stranger", "web"))
+    assert (own.value.args[2:], strangers.value.args[2:]) == (("joint case", birth.number), ())
+
+
+def test_a_bundle_states_its_outcome_and_that_of_each_part(birth):
+    birth.file()
+    birth.decide(REGISTRATION)
+    birth.decide(INSURANCE)
+    assert birth.read()["outcome"] is None
+    birth.decide(CARD)
+    assert birth.read()["outcome"] == "approved"
+    supervisor = replace(OFFICERS["civil-affairs"], roles=("officer", "supervisor"))
+    birth.call("revoke_result", birth.parts()[REGISTRATION]["number"], "error", "because", actor=supervisor)
+    assert birth.read()["outcome"] == "partly_approved"
+    assert birth.parts()[REGISTRATION]["outcome"] == "revoked"
+    context = birth.read_case(birth.parts()[CARD]["number"], OFFICERS["human-resources"])["joint"]
+    assert [part["outcome"] for part in context["parts"]] == ["revoked", "approved", "approved"]
 
 
 def test_a_revoked_approval_is_shown_as_an_unmet_prerequisite(birth):

@@ -55,6 +55,7 @@ CARRIED = {
     ("under-way", "receive_papers"): "received",
     ("under-way", "return_papers"): "returned",
     ("received", "return_papers"): "returned",
+    ("received", "transfer"): "under-way",
     ("result-under-way", "receive_papers"): "result-at-hall",
 }
 """Where the papers of a case are after each action. The keys are where they were before, and the action. The case was
@@ -290,6 +291,8 @@ class Life(RuleBasedStateMachine):
         events = law.events
         if action == "return_to_step" and change.case.handled_by != before.handled_by:
             events += ("case.handed-back" if change.case.handled_by == before.department else "case.delegated",)
+        if (action, before.papers, before.decision) == ("receive_papers", "result-under-way", "approved"):
+            events += () if before.delivered_by else ("collection.announced",)
         assert tuple(event.type for event in change.events) == events
         assert change.case.status == self.expected(law, before)
         self.require_responsibility(action, details, before, change.case)
@@ -319,8 +322,10 @@ class Life(RuleBasedStateMachine):
 
     def require_responsibility(self, action: str, details: Details, before: Case, after: Case) -> None:
         """Check who is responsible for the case after an action: a department, and perhaps a person there."""
-        if action in ("delegate", "hand_back", "finish_step", "accept", "accept_provisionally", "reopen", "transfer"):
+        if action in ("delegate", "hand_back", "finish_step", "reopen", "transfer"):
             assert after.assignee is None, "a case that moves on is no longer assigned to anybody"
+        if action in ("accept", "accept_provisionally") and after.assignee is not None:
+            assert (after.assignee, after.handled_by) == (before.assignee, before.handled_by)
         if action in ("hand_back", "finish_step", "return_to_step", "accept", "accept_provisionally"):
             assert after.handled_by == self.department_of_step(after)
         assert after.department == (details.to if action == "transfer" else before.department)

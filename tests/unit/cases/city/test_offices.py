@@ -4,18 +4,23 @@ from types import SimpleNamespace
 
 import pytest
 
-from services.cases.casework.history_offices import add_offices
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.city.cross_region.offices import list_entry_offices
+from tests.support.cases.places import read_places
+
+CATALOGUE = shipped()
+PLACES = read_places()
 
 
 def name_offices(events, step_department=None):
     procedure = SimpleNamespace(steps={"review": SimpleNamespace(department=step_department)})
+    item = SimpleNamespace(procedure=procedure, department="civil-affairs", region="511602", description={})
     history = [
-        SimpleNamespace(sequence=sequence, event=f"case.{event}", actor="officer", responsible="welfare")
+        SimpleNamespace(sequence=sequence, event=f"case.{event}", actor="officer", responsible="welfare", details=None)
         for sequence, event in enumerate(events)
     ]
-    shown = [{"sequence": entry.sequence} for entry in history]
-    add_offices(shown, history, procedure)
-    return [entry.get("office") for entry in shown]
+    found = list_entry_offices(PLACES, CATALOGUE, item, SimpleNamespace(region="511602"), history)
+    return [found[entry.sequence].office["department"] if entry.sequence in found else None for entry in history]
 
 
 @pytest.mark.parametrize("later", ["step-finished", "handed-back", "limit-moved"])

@@ -1,0 +1,29 @@
+"""The SQL columns from which a `Case` is made.
+
+Two of its fields are read from its result, by functions of the database, and only for an approved case. A copy in
+`cases` could deadlock: an approval would have to lock the case whose licence it replaces, while a revocation of that
+case waits for the holder's licences.
+"""
+
+from __future__ import annotations
+
+from dataclasses import fields
+from typing import Final
+
+from services.cases.rules.workflow.case import Case
+
+FIELDS: Final = tuple(field.name for field in fields(Case))
+_FUNCTIONS: Final = {"result_state": "result_state_of_case", "valid_until": "last_day_of_case"}
+STORED: Final = tuple(name for name in FIELDS if name not in _FUNCTIONS)
+"""The fields that are columns of `cases`."""
+
+
+def select_field(name: str, table: str = "cases") -> str:
+    if name in STORED:
+        return f"{table}.{name}"
+    return f"CASE WHEN {table}.decision = 'approved' THEN {_FUNCTIONS[name]}({table}.number) END"
+
+
+def select_case(table: str = "cases", prefix: str = "") -> str:
+    """Return the columns in the order of the fields, each named after its field."""
+    return ", ".join(f"{select_field(name, table)} AS {prefix}{name}" for name in FIELDS)
