@@ -5,7 +5,19 @@ from __future__ import annotations
 
 from chassis.domain.responses.staff_invitations import INVITATION_DAYS
 from onehall.contracts import security
-from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, Text, as_mail, mail_words, templates_of
+from services.notify.rendering import (
+    CLOSED,
+    CODE,
+    NOTICE,
+    OFFER_TO_NUMBER,
+    RECOVERY,
+    REQUEST,
+    TAKEN,
+    Text,
+    as_mail,
+    mail_words,
+    templates_of,
+)
 
 _REFUSALS = {security.RECOVERY_BEGUN: "stop", security.RECOVERY_READY: "stop"} | dict.fromkeys(
     security.OBJECTIONS, "object"
@@ -38,10 +50,23 @@ def render_taken(locale: str, *, is_short: bool) -> Text:
     return Text(wording.taken_subject, wording.taken_body.render(platform=mail_words(locale).platform) + "\n")
 
 
+def render_closed(locale: str, *, is_short: bool) -> Text:
+    wording = templates_of(locale)
+    if is_short:
+        return Text("", wording.sms[CLOSED].render())
+    body = wording.closed["body"].render(platform=mail_words(locale).platform)
+    return Text(wording.closed["subject"].render(), body + "\n")
+
+
 def render_request(locale: str, base_url: str) -> Text:
     """Return the text message that asks a person for permission to act for them. It does not say who asks, because
     anybody can give any name."""
     return Text("", templates_of(locale).sms[REQUEST].render(link=f"{base_url}/agree"))
+
+
+def render_offer(locale: str, base_url: str) -> Text:
+    """Return the text message that offers a mandate to somebody without an account. It names nobody, either."""
+    return Text("", templates_of(locale).sms[OFFER_TO_NUMBER].render(link=f"{base_url}/account/mandates"))
 
 
 def render_security(locale: str, change: str) -> Text:

@@ -27,7 +27,7 @@ _QUESTION: Final = "question.asked"
 _NEEDS_CALL: Final = ("unreached", "offline")
 """`offline` is the result of a question whose recipients cannot sign in. No message has its text."""
 
-# `m` are the applicant's message `own` and its copies for a company's members, and `d` their deliveries
+# `m` are the applicant's message `own` and its copies for a company's members or for agents, and `d` their deliveries
 _COPIES: Final = """
     messages AS m LEFT JOIN deliveries AS d ON d.event_id = m.event_id AND d.recipient = m.recipient
         AND d.channel <> ALL (CAST(:extra AS text[]))

@@ -9,6 +9,7 @@ from chassis.db.database import Session
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.notify import store
+from services.notify.contact_and_case_client import Contact
 from services.notify.locales import LOCALES
 from services.notify.preferences import commands as preference_commands
 from services.notify.settings import DEFAULT_ZONE
@@ -24,11 +25,15 @@ def mark_read(session: Session, actor: Actor, message_id: str) -> None:
 
 
 def set_preferences(
-    session: Session, actor: Actor, preferences: dict[str, Any], time_zone: str = DEFAULT_ZONE
+    session: Session,
+    actor: Actor,
+    preferences: dict[str, Any],
+    time_zone: str = DEFAULT_ZONE,
+    contact: Contact | None = None,
 ) -> dict[str, Any]:
     """Save a person's preferences for messages and return all of them. Fields that are missing in `preferences` do not
     change."""
-    return preference_commands.save(session, require_subject(actor, "set_preferences"), preferences, time_zone)
+    return preference_commands.save(session, require_subject(actor, "set_preferences"), preferences, time_zone, contact)
 
 
 def choose_language(session: Session, actor: Actor, locale: str) -> None:

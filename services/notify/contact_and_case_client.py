@@ -10,7 +10,7 @@ from __future__ import annotations
 import logging
 import time
 from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 from datetime import date, datetime
 from functools import cache
 from typing import Any
@@ -22,7 +22,7 @@ from chassis.net.ca_bundle import internal_authorities_for
 from onehall.contracts.city import Unstaffed
 from services.notify.domain import CHANNELS, PLACE_PREFIX, Channel
 from services.notify.gateway_api_client import Api, ApiSettings, ApiUnavailable
-from services.notify.rendering import Appointment, CaseState, ItemNames, known_locale
+from services.notify.rendering import Appointment, CaseState, ItemNames
 
 log = logging.getLogger(__name__)
 
@@ -62,6 +62,24 @@ class Contact:
     def address_of(self, channel: Channel) -> str:
         """Return the person's address on a channel, such as their phone number. It is empty if they have none."""
         return str(getattr(self, channel.address))
+
+
+def share_addresses(contacts: Mapping[str, Contact], holder: str, agent: str) -> bool:
+    """Whether the holder's messages go to the agent already, as a child's go to its guardian."""
+    own = contacts.get(holder)
+    other = contacts.get(agent)
+    if own is None or other is None:
+        return False
+    return own.has_address and (own.email, own.phone) == (other.email, other.phone)
+
+
+@dataclass(frozen=True, slots=True)
+class Matter:
+    """What a person's notification is about, as far as a mandate can be limited to it."""
+
+    account: str
+    item: str
+    number: str | None
 
 
 class Directory:
@@ -104,6 +122,15 @@ class Directory:
             return dict(response.raise_for_status().json())
         except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:
             raise DirectoryUnavailable(f"bookings: {error!r}") from error
+
+    def agents(self, matters: Collection[Matter]) -> dict[Matter, list[str]]:
+        """Return who may act now in each of at most 100 matters. Raise `DirectoryUnavailable`."""
+        ordered = list(matters)
+        try:
+            response = self._api.post("/api/v1/contacts/agents", {"matters": [asdict(matter) for matter in ordered]})
+            return dict(zip(ordered, response.raise_for_status().json(), strict=True))
+        except (httpx2.HTTPError, ValueError, TypeError) as error:
+            raise DirectoryUnavailable(f"agents: {error!r}") from error
 
     def helpers_of(self, numbers: Collection[str]) -> dict[str, Mapping[str, str]]:
         """Return who has acted for the applicants of these cases (`CaseState.helpers`). If the API is unavailable,
@@ -192,14 +219,13 @@ class Directory:
         except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
             raise DirectoryUnavailable(f"unreachable: {type(error).__name__}") from error
 
-    def locale_of(self, subject: str) -> str:
-        """Return the language of an account, or the default language if the API is unavailable."""
+    def find_contact(self, subject: str) -> Contact | None:
+        """Return the contact data of an account, or None if it is unknown or the API is unavailable."""
         try:
-            contact = self.contacts([subject]).get(subject)
+            return self.contacts([subject]).get(subject)
         except DirectoryUnavailable as error:
-            log.warning("the language of an account cannot be read, so the default language is used: %s", error)
-            contact = None
-        return known_locale(contact.locale if contact else None)
+            log.warning("the contact data of an account cannot be read: %s", error)
+            return None
 
     def item_names(self, item: str) -> ItemNames:
         """Return the name of a service item or a rated place in each language.
@@ -268,6 +294,7 @@ def _contact(fields: dict[str, Any]) -> Contact:
 def _case_state(fields: dict[str, Any], names: Mapping[str, str]) -> CaseState:
     # somebody who has closed their account has no name any more
     helpers = {event: names.get(helper, "") for event, helper in (fields.get("helpers") or {}).items()}
+    paper = fields.get("result_paper")
     return CaseState(
         status=str(fields["status"]),
         missing=tuple(dict(name) for name in fields.get("missing", ())),
@@ -293,6 +320,8 @@ def _case_state(fields: dict[str, Any], names: Mapping[str, str]) -> CaseState:
         step=fields.get("step"),
         remedy=fields.get("remedy"),
         later_step=fields.get("later_step") or {},
+        office=fields.get("office") or {},
+        collect_at=paper["place"] if paper else None,
         helpers={event: name for event, name in helpers.items() if name},
     )
 

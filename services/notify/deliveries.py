@@ -81,7 +81,7 @@ _LOCK = text(
 # A delivery that failed on an extra channel is not replaced, because it only came in addition to the chosen channels.
 # Several events of one case keep their order. In place of a digest, its notifications are sent: of the progress of one
 # case only the newest, because a digest may list a whole week. A company gets one letter for all members. If that
-# fails, it has failed for each of them
+# fails, it has failed for each of them. Agents get no letters
 _FALL_BACK = text(
     """
     WITH failed AS (
@@ -121,6 +121,10 @@ _FALL_BACK = text(
         WHERE (channel = :mail OR channel IN (SELECT channel FROM news_channels))
           AND channel <> ALL (CAST(:away AS text[]))
           AND (channel <> ALL (CAST(:by_hand AS text[])) OR event = ANY (CAST(:urgent AS text[])))
+          AND (
+            channel <> ALL (CAST(:by_hand AS text[]))
+            OR coalesce(given_up.on_behalf_of, '') = '' OR starts_with(given_up.on_behalf_of, 'company:')
+          )
           AND NOT EXISTS (
             SELECT FROM deliveries AS tried
             WHERE tried.event_id = given_up.event_id AND tried.recipient = given_up.recipient

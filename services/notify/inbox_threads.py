@@ -161,7 +161,7 @@ def _present(
 ) -> dict[str, Any]:
     """Return one thread in the form of the API. In it, `name` is the name of the service item, or None, and the `title`
     of a message says what has happened, without this name. If the thread is about a person's message to a department,
-    `message` is the id of that message."""
+    `message` is the id of that message. `on_behalf_of` is the account whose matter it is, if not the reader's."""
     front = thread[0][0]
     called = names.get(front.item, {})
     topic = Topic(front.event, front.number, front.item)
@@ -176,6 +176,7 @@ def _present(
         "name": {locale: name_of(topic, locale, called) for locale in LOCALES} if front.item else None,
         "number": topic.case_number,
         "message": topic.message_id,
+        "on_behalf_of": front.on_behalf_of or None,
         "is_new": any(not message["read"] for message in messages),
         "messages": messages,
     }

@@ -3,7 +3,7 @@ stored here."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Set
+from collections.abc import Collection, Set
 from dataclasses import dataclass
 from typing import Any
 
@@ -34,42 +34,41 @@ class AddressTaken:
 
 
 @dataclass(frozen=True, slots=True)
-class MandateRequest:
-    """The phone number of somebody who is asked for permission to act for them. It gets a message about this request,
-    instead of a code."""
+class Announcement:
+    """An address that gets a message without a code. `purpose` is `mandate-request`, `mandate-offer` or
+    `account-closed`."""
 
     address: str
     locale: str
+    purpose: str
 
 
 class CodeClient:
     def __init__(self, api: Api) -> None:
         self._api = api
 
-    def find(self, challenges: Set[str]) -> dict[str, Code | AddressTaken | MandateRequest]:
+    def find(self, challenges: Set[str]) -> dict[str, Code | AddressTaken | Announcement]:
         """Return what has to be sent for each sign-in challenge: a code, or a message instead of it. If a challenge is
         missing from the result, nothing needs to be sent for it any more. Raise `ApiUnavailable`."""
         try:
             response = self._api.post("/api/v1/codes", {"challenges": sorted(challenges)})
-            codes = {challenge: _code(fields) for challenge, fields in response.raise_for_status().json().items()}
-            taken = self._find_substitutes("taken", AddressTaken, challenges - codes.keys())
-            mandate_requests = self._find_substitutes(
-                "announced", MandateRequest, challenges - codes.keys() - taken.keys()
-            )
-            return codes | taken | mandate_requests
+            found: dict[str, Code | AddressTaken | Announcement] = {
+                challenge: _code(fields) for challenge, fields in response.raise_for_status().json().items()
+            }
+            for challenge, fields in self._find_substitutes("taken", challenges - found.keys()).items():
+                found[challenge] = AddressTaken(fields["address"], known_locale(fields.get("locale")))
+            for challenge, fields in self._find_substitutes("announced", challenges - found.keys()).items():
+                locale = known_locale(fields.get("locale"))
+                found[challenge] = Announcement(fields["address"], locale, fields["purpose"])
         except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
             raise ApiUnavailable(f"codes: {type(error).__name__}") from error
+        return found
 
-    def _find_substitutes(
-        self, what: str, of: Callable[[str, str], AddressTaken | MandateRequest], challenges: Set[str]
-    ) -> dict[str, AddressTaken | MandateRequest]:
+    def _find_substitutes(self, what: str, challenges: Set[str]) -> dict[str, Any]:
         if not challenges:
             return {}
         response = self._api.post(f"/api/v1/codes/{what}", {"challenges": sorted(challenges)})
-        found = response.raise_for_status().json()
-        return {
-            challenge: of(fields["address"], known_locale(fields.get("locale"))) for challenge, fields in found.items()
-        }
+        return dict(response.raise_for_status().json())
 
     def confirm_sent(self, challenges: Collection[str]) -> None:
         """Confirm to the API that codes were sent, so that it deletes them. Raise `ApiUnavailable`.

@@ -21,11 +21,25 @@ _CASE_GOES_ON: Final = "a case goes on without the account, and staff must learn
 
 TABLES: Final[Tables] = {
     **SERVICE_TABLES,
-    "messages": Personal(
-        "recipient", merge=MOVE, closing=DELETE, export="messages.items", retention=WITH_ACCOUNT, refilled=_CASE_GOES_ON
+    "messages": (
+        Personal(
+            "recipient",
+            merge=MOVE,
+            closing=DELETE,
+            export="messages.items",
+            retention=WITH_ACCOUNT,
+            refilled=_CASE_GOES_ON,
+        ),
+        Personal(
+            "on_behalf_of",
+            merge=MOVE,
+            closing=DELETE,
+            export=Withheld("an agent's copy of the person's own message"),
+            retention=WITH_ACCOUNT,
+        ),
     ),
     "deliveries": Personal(
-        "recipient",
+        "recipient on_behalf_of",
         merge=MOVE,
         closing=DELETE,
         export=Withheld("the log of attempts to send messages, without their text or address"),

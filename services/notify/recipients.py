@@ -109,8 +109,10 @@ def record_bundle_part(session: Session, event: CaseSubmitted, filing: str) -> N
     """Save in which bundle a company's case was filed, because its later events do not say so. `filing` is the event id
     of the message about the bundle's filing, which names the bundle for a part that begins later."""
     if is_company(event.applicant):
-        values = {"number": event.number, "bundle": event.joint_item, "filing": filing, "company": event.applicant}
-        session.execute(_ADD_PART, values)
+        values = {"bundle": event.joint_item, "filing": filing, "company": event.applicant}
+        # messages about the whole bundle have its own number
+        for number in (event.number, event.joint):
+            session.execute(_ADD_PART, values | {"number": number})
 
 
 def follow_name(session: Session, envelope: Envelope) -> None:

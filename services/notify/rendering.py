@@ -15,8 +15,10 @@ from jinja2 import Environment, StrictUndefined, Template
 
 from chassis.domain.remedies import ADVERSE_EVENTS, Remedy, describe_remedy
 from chassis.domain.responses.bookings import BookingNotice
+from chassis.domain.responses.result_paper import CollectionPlace
 from chassis.domain.working_days import day_of
 from chassis.util import clock, yaml_files
+from onehall.contracts.actors import is_company
 from onehall.contracts.events import CertificateEnding
 from services.notify.city import current_site, department_name, hall_name
 from services.notify.domain import Form, TicketFacts
@@ -31,6 +33,10 @@ _MAX_NAME_LENGTH = 80
 CODE, NOTICE, RECOVERY, TAKEN, REQUEST = "code", "notice", "recovery", "taken", "request"
 """The subjects of messages that are about no event: a one-time code, a security notice, setting a new password, an
 address that gets no code because it has an account already, and a request for permission to act for the person."""
+
+CLOSED = "closed"
+OFFER_TO_NUMBER = "mandate-offer"
+"""The subject of the last message to a closed account."""
 
 ItemNames = Mapping[str, str]
 """The name of a service item in each language. It is empty if the name is not available."""
@@ -66,6 +72,7 @@ class CaseState:
     - `due_on`: the day by which a decision was promised.
     - `delivery`: how the applicant can get the result. `valid_until` says how long the result is valid.
     - `collection`: whether there is a paper to collect (`onehall.contracts.collection`).
+    - `office`: the name of the office that has the case now. `collect_at`: where its paper is collected.
     - `department_name` and `halls` (by their codes): who works on the case.
     - `progress_link`: shows the progress. `code`: rates a closed case. Nobody has to sign in for either.
     - `late_days`: how many working days have passed since the promised limit.
@@ -99,6 +106,8 @@ class CaseState:
     appointment: Appointment | None = None
     step: ItemNames | None = None
     later_step: ItemNames = field(default_factory=dict)
+    office: ItemNames = field(default_factory=dict)
+    collect_at: CollectionPlace | None = None
     helpers: Mapping[str, str] = field(default_factory=dict)
     phone: str = ""
     has_postal_address: bool = False
@@ -113,7 +122,7 @@ class Topic:
     `department` is the one that handles the case, for texts that name it. In the inbox there is no `case_state`,
     because a message there keeps its text when the case changes. `is_without_sign_in` says that the applicant may be
     unable to sign in. `company_name` is the company as whose member they get the message, and `on_behalf_of` its
-    account.
+    account, or that of the person for whom they act.
     """
 
     event: str
@@ -133,6 +142,10 @@ class Topic:
     @property
     def kind(self) -> NotificationKind:
         return kind_of(self.event)
+
+    @property
+    def is_for_agent(self) -> bool:
+        return bool(self.on_behalf_of) and not is_company(self.on_behalf_of or "")
 
     @property
     def case_number(self) -> str | None:
@@ -201,6 +214,8 @@ class LocaleTemplates:
     work: WorkWords
     choices: Template
     helped: Mapping[str, Template]
+    agent: Text
+    closed: Mapping[str, Template]
     booking: Mapping[str, Template]
     renewal: Mapping[str, Template]
 
@@ -225,6 +240,10 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
         deadline = _describe_renewal_deadline(topic.answer_by, locale)
         subject = f"{deadline.subject} · {subject}"
         body += f"\n\n{deadline.body}"
+    if topic.is_for_agent:
+        agent = templates_of(locale).agent
+        subject = f"{agent.subject} · {subject}"
+        body = f"{agent.body}\n\n{body}"
     if topic.company_name:
         # this is no part of the template, so that operators' own texts name the company, too
         subject = f"{topic.company_name} · {subject}"
@@ -322,8 +341,19 @@ def _facts(case_state: CaseState, locale: str) -> dict[str, Any]:
         "checked_by": _format_date(case_state.due_on if case_state.status == "submitted" else None, locale),
         "delivery": case_state.delivery,
         "collection": case_state.collection,
+        "office": _one_line(in_language(case_state.office, locale)),
+        "collect_at": _describe_place(case_state.collect_at, locale),
         "valid_until": _format_date(case_state.valid_until, locale),
     }
+
+
+def _describe_place(place: CollectionPlace | None, locale: str) -> str:
+    if place is None:
+        return ""
+    parts = [in_language(text, locale) for text in (place["name"], place["address"], place["hours"]) if text]
+    if place["phone"]:
+        parts.append(place["phone"])
+    return _one_line(" · ".join(parts))
 
 
 def _ticket_fields(ticket: TicketFacts | None, locale: str) -> dict[str, str]:
@@ -485,6 +515,9 @@ def render_as(
         # a notice is cut after a few characters, so what has happened comes first
         notice = render_as(form, replace(topic, company_name=None), locale, names, base_url, name, own)
         return Text(f"{notice.subject} · {_one_line(topic.company_name)}", notice.body)
+    if form is Form.NOTICE and topic.is_for_agent:
+        notice = render_as(form, replace(topic, on_behalf_of=None), locale, names, base_url, name, own)
+        return Text(f"{notice.subject} · {templates_of(locale).agent.subject}", topic.link(base_url))
     if form is not Form.PAPER and topic.case_state is not None:
         # others see the screen of a phone, so a text message names nobody
         topic = replace(topic, case_state=replace(topic.case_state, named=""))
@@ -599,6 +632,8 @@ def templates_of(locale: str) -> LocaleTemplates:
         short_subjects=source["short-subjects"],
         html=MailWords(**source["html"]),
         sms=compiled(source["sms"]),
+        closed=compiled(source["closed"]),
+        agent=Text(**source["agent"]),
         booking=compiled(source["booking"]),
         digest_subject=ENVIRONMENT.from_string(source["digest"]["subject"]),
         digest_body=ENVIRONMENT.from_string(source["digest"]["body"].rstrip()),

@@ -21,6 +21,7 @@ from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
 from onehall.contracts.envelope import Envelope
 from services.notify import (
+    agent_notices,
     applicant_reached_reports,
     booking_times,
     commands,
@@ -49,6 +50,7 @@ from services.notify.letters import queries as letters
 from services.notify.letters.service import LetterEntrypoints
 from services.notify.preferences import commands as preference_commands
 from services.notify.preferences import digests
+from services.notify.rendering import known_locale
 from services.notify.sender.store import count_pending
 
 
@@ -112,6 +114,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_staff_added(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_new_staff(session, envelope)
 
+    @on_event("work.guardianship-to-check")
+    def on_guardianship_to_check(self, session: Session, envelope: Envelope) -> None:
+        staff.notify_second_clerk(session, envelope)
+
     @on_event("work.copies-remain")
     def on_copies_remain(self, session: Session, envelope: Envelope) -> None:
         escalations.save_for_supervisors(session, envelope)
@@ -149,6 +155,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_reminder(self, session: Session, envelope: Envelope) -> None:
         citizens.remind(session, envelope)
 
+    @timer(interval=2)
+    def copy_to_agents(self) -> bool:
+        return agent_notices.copy_to_agents(self.database, directory_of(self.settings))
+
     @timer(interval=15)
     def report_reached(self) -> bool:
         directory = directory_of(self.settings)
@@ -170,6 +180,14 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     @on_event("record.read-at-counter")
     def on_record_read_at_counter(self, session: Session, envelope: Envelope) -> None:
         citizens.notify_of_record(session, envelope)
+
+    @on_event("mandate.offered")
+    def on_mandate_offered(self, session: Session, envelope: Envelope) -> None:
+        citizens.notify_of_mandate(session, envelope)
+
+    @on_event("mandate.agreed")
+    def on_mandate_agreed(self, session: Session, envelope: Envelope) -> None:
+        citizens.notify_of_agreement(session, envelope)
 
     @on_event("company.stated")
     def on_company_stated(self, session: Session, envelope: Envelope) -> None:
@@ -335,14 +353,16 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     @rpc
     def get_preferences(self) -> dict[str, Any]:
         subject = commands.require_subject(self.actor, "get_preferences")
+        contact = directory_of(self.settings).find_contact(subject)
         with self.database.transaction() as session:
-            preferences = preference_commands.get(session, subject, self.settings.time_zone)
-        return preferences | {"locale": preferences["locale"] or directory_of(self.settings).locale_of(subject)}
+            preferences = preference_commands.get(session, subject, self.settings.time_zone, contact)
+        return preferences | {"locale": known_locale(preferences["locale"], contact.locale if contact else None)}
 
     @rpc
     def set_preferences(self, preferences: dict[str, Any]) -> dict[str, Any]:
+        contact = directory_of(self.settings).find_contact(commands.require_subject(self.actor, "set_preferences"))
         with self.database.transaction() as session:
-            return commands.set_preferences(session, self.actor, preferences, self.settings.time_zone)
+            return commands.set_preferences(session, self.actor, preferences, self.settings.time_zone, contact)
 
     @rpc
     def choose_language(self, locale: str) -> None:

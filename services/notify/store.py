@@ -33,9 +33,10 @@ from chassis.db.prepared_statements import Prepared
 from chassis.observability import tracing
 from chassis.util import request_context
 from onehall.contracts import security
+from onehall.contracts.actors import is_company
 from services.notify import template_versions
 from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, EXTRA_CHANNELS, TicketFacts
-from services.notify.kinds.table import kind_of
+from services.notify.kinds.table import FOR_AGENTS, kind_of
 from services.notify.kinds.topics import ACTION
 from services.notify.preferences import digests
 from services.notify.preferences import store as preference_store
@@ -76,6 +77,7 @@ messages = Table(
     Column("is_helped", Boolean, nullable=False),  # whether somebody has acted for the recipient
     Column("ticket", JSONB),
     Column("on_behalf_of", Text),
+    Column("awaits_agents", Boolean, nullable=False),  # it is still to be copied (`agent_notices`)
 )
 
 company_names = Table(
@@ -121,7 +123,8 @@ deliveries = Table(
 class Notice:
     """What is saved when one event causes a message to one recipient. `recipient` is the id of an account. If the
     message asks for something, `answer_by` is the last day for the answer. `is_helped` says that somebody else has done
-    for the recipient what the event reports. `on_behalf_of` is the company as whose member they get it."""
+    for the recipient what the event reports. `on_behalf_of` is the company as whose member they get it, or the person
+    as whose agent."""
 
     event_id: str
     event: str
@@ -134,6 +137,14 @@ class Notice:
     is_helped: bool = False
     ticket: TicketFacts | None = None
     on_behalf_of: str = ""
+
+    @property
+    def is_for_agent(self) -> bool:
+        return bool(self.on_behalf_of) and not is_company(self.on_behalf_of)
+
+    @property
+    def awaits_agents(self) -> bool:
+        return self.event in FOR_AGENTS and not self.on_behalf_of and not is_company(self.recipient)
 
 
 def set_language(session: Session, subject: str, locale: str) -> None:
@@ -185,14 +196,14 @@ _ADD_NOTIFICATION = Prepared(
     ), message AS (
         INSERT INTO messages (
             id, event_id, event, recipient, number, item, department, at, answer_by, is_helped, wording, text_version,
-            ticket, on_behalf_of
+            ticket, on_behalf_of, awaits_agents
         )
         SELECT gen_random_uuid(), CAST(:event_id AS uuid), :event, :recipient, :number, :item, :department,
             CAST(:at AS timestamptz), CAST(:answer_by AS date), CAST(:is_helped AS boolean), :wording, (
                 SELECT version FROM message_texts AS own
                 WHERE own.event = :event AND own.channel IN ('inbox', '') AND own.published_at IS NOT NULL
                 ORDER BY own.channel DESC, own.published_at DESC, own.version DESC LIMIT 1
-            ), CAST(:ticket AS jsonb), :on_behalf_of
+            ), CAST(:ticket AS jsonb), :on_behalf_of, CAST(:awaits_agents AS boolean)
         FROM used WHERE channel = 'inbox'
         ON CONFLICT DO NOTHING
     )
@@ -232,7 +243,8 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str]) 
         "is_gathered": kind.is_in_work_digest,
         "listed": preference_store.LISTED_MAIL,
         "gathered": preference_store.LISTED_WORK,
-        "is_by_letter": kind.is_by_letter,
+        "is_by_letter": kind.is_by_letter and not notice.is_for_agent,
+        "awaits_agents": notice.awaits_agents,
         "wording": template_versions.version_in_use(notice.event),
         "correlation_id": request_context.correlation_id.get(),
         "traceparent": tracing.current(),
@@ -275,6 +287,8 @@ _MOVE = (
         )
         """
     ),
+    text("UPDATE messages SET on_behalf_of = :recipient WHERE on_behalf_of = :former AND on_behalf_of <> ''"),
+    text("UPDATE deliveries SET on_behalf_of = :recipient WHERE on_behalf_of = :former AND on_behalf_of <> ''"),
 )
 
 
@@ -292,15 +306,16 @@ def move(session: Session, previous: str, recipient: str) -> None:
 
 
 def forget(session: Session, recipient: str) -> None:
-    """Delete a person's messages, preferences and pending deliveries.
+    """Delete a person's messages, preferences and pending deliveries, and their agents' copies.
 
     A message that is being sent at this moment may still arrive.
     """
     # locked first, as when somebody saves preferences
     session.execute(delete(preferences).where(preferences.c.subject == recipient))
     digests.forget(session, recipient)
-    session.execute(delete(messages).where(messages.c.recipient == recipient))
-    session.execute(delete(deliveries).where(deliveries.c.recipient == recipient))
+    for table in (messages, deliveries):
+        is_copy = (table.c.on_behalf_of == recipient) & (table.c.on_behalf_of != "")
+        session.execute(delete(table).where((table.c.recipient == recipient) | is_copy))
     preference_store.forget(session, recipient)
 
 

@@ -15,7 +15,7 @@ from onehall.contracts.actors import is_company
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import TicketChanged
 from services.notify import booking_times, recipients, store
-from services.notify.contact_and_case_client import Contact
+from services.notify.contact_and_case_client import Contact, share_addresses
 from services.notify.domain import EXTRA_CHANNELS, INBOX, NOTIFICATION_CHANNELS, TicketFacts
 from services.notify.kinds.table import TURN_LIFETIME, YOUR_TURN
 
@@ -60,17 +60,11 @@ def notify_agent(session: Session, due: job_scheduler.Due, directory: Bookings) 
         return
     at = datetime.fromisoformat(due.data["at"])
     notice = store.Notice(due.key, due.data["event"], booking["agent"], at, item=due.data["item"], ticket=ticket)
-    if notice.event not in YOUR_TURN and _share_addresses(directory, booking["account"], booking["agent"]):
+    parties = (booking["account"], booking["agent"])
+    if notice.event not in YOUR_TURN and share_addresses(directory.contacts(parties), *parties):
         store.add_notification(session, notice, [INBOX])
     else:
         _add(session, notice)
-
-
-def _share_addresses(directory: Bookings, holder: str, agent: str) -> bool:
-    """A child's messages go to the guardian already."""
-    found = directory.contacts([holder, agent])
-    addresses = [(contact.email, contact.phone) for contact in found.values() if contact.has_address]
-    return len(set(addresses)) < len(addresses)
 
 
 def _add(session: Session, notice: store.Notice, member: str = "-") -> None:

@@ -50,6 +50,10 @@ class AliyunSettings(ProcessSettings):
         description="Alibaba Cloud's template of one-time codes in each language: `zh-Hans=SMS_1110,en=SMS_1112`",
     )
     aliyun_notice_templates: Templates = ""
+    aliyun_notice_sign_in_templates: Templates = ""
+    aliyun_notice_mandate_templates: Templates = ""
+    aliyun_notice_credentials_templates: Templates = ""
+    aliyun_notice_recovery_templates: Templates = ""
     aliyun_recovery_templates: Templates = ""
     aliyun_taken_templates: Templates = ""
     aliyun_request_templates: Templates = ""
@@ -59,6 +63,8 @@ class AliyunSettings(ProcessSettings):
     aliyun_company_templates: Templates = ""
     aliyun_record_templates: Templates = ""
     aliyun_guardian_templates: Templates = ""
+    aliyun_mandate_offer_templates: Templates = ""
+    aliyun_closed_templates: Templates = ""
     aliyun_reply_templates: Templates = ""
     aliyun_received_templates: Templates = ""
     aliyun_decided_templates: Templates = ""
@@ -77,6 +83,8 @@ class AliyunSettings(ProcessSettings):
     aliyun_abroad_company_templates: Templates = ""
     aliyun_abroad_record_templates: Templates = ""
     aliyun_abroad_guardian_templates: Templates = ""
+    aliyun_abroad_mandate_offer_templates: Templates = ""
+    aliyun_abroad_closed_templates: Templates = ""
     aliyun_abroad_reply_templates: Templates = ""
     aliyun_a_minute: int | None = Field(
         default=None, ge=1, description="how many text messages Alibaba Cloud accepts in a minute"

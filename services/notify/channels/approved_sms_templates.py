@@ -16,10 +16,12 @@ from typing import Annotated
 from pydantic import AfterValidator, Field
 
 from chassis.config.settings import ProcessSettings
+from onehall.contracts import security
+from onehall.contracts.events import MandateOffered
 from services.notify.channels.base import Message, NobodyThere, Refused
 from services.notify.kinds.table import ABOUT_OWN_MATTERS, KINDS
 from services.notify.locales import LOCALES, closest
-from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, format_short_date
+from services.notify.rendering import CLOSED, CODE, NOTICE, OFFER_TO_NUMBER, RECOVERY, REQUEST, TAKEN, format_short_date
 
 _MAINLAND = "+86"
 _NOTIFICATION, _ANSWER = "news_", "answer_"
@@ -30,6 +32,8 @@ _PREFIXES = {
     RECOVERY: "recovery_",
     TAKEN: "taken_",
     REQUEST: "request_",
+    CLOSED: "closed_",
+    OFFER_TO_NUMBER: "mandate_offer_",
     **_OWN_PREFIXES,
     **dict.fromkeys(ABOUT_OWN_MATTERS, _NOTIFICATION),
 }
@@ -39,6 +43,25 @@ _CASE_PREFIXES = {name: prefix for name, prefix in _OWN_PREFIXES.items() if name
 """The optional templates that say what has happened to a case, for numbers in the mainland. They come before the one
 for all notifications. Phones are shared, so all decisions have one text: otherwise the neutral one would reveal a
 refusal."""
+_CREDENTIAL_CHANGES = (
+    *(f"{factor}-{what}" for factor in security.FACTORS for what in ("added", "removed")),
+    security.PASSWORD_CHANGED,
+    security.PASSWORD_RECOVERED,
+    security.RECOVERY_RENEWED,
+    security.UPSTREAM_ADDED,
+    security.UPSTREAM_REMOVED,
+    security.MAIL_CHANGED,
+    security.PHONE_CHANGED,
+    security.CHAT_ADDED,
+)
+_NOTICE_PREFIXES = {
+    **dict.fromkeys((security.NEW_DEVICE, security.AT_KIOSK), "notice_sign_in_"),
+    security.MANDATE_GIVEN: "notice_mandate_",
+    **dict.fromkeys(_CREDENTIAL_CHANGES, "notice_credentials_"),
+    **dict.fromkeys((security.RECOVERY_BEGUN, security.RECOVERY_READY), "notice_recovery_"),
+}
+"""The optional templates that say what a security notice is about, for numbers in the mainland. A change for which none
+of these texts is true, such as a refused sign-in, gets the general template."""
 _NUMBER_DIGITS = 4
 """Tencent Cloud allows six characters in a parameter, so these templates get the end of the case number."""
 _REQUIRED = (CODE, NOTICE, RECOVERY, *ABOUT_OWN_MATTERS)
@@ -86,7 +109,7 @@ def approved_for(message: Message, settings: ProcessSettings, provider: str, pre
 
     For numbers in the mainland, a template that an operator has named for this text comes first. If there is no
     template in the right language, the closest other one is used. If there is none that names the last day for an
-    answer, or that says what has happened, the one for all notifications is used.
+    answer, or that says what has happened, the one for all notifications or for all security notices is used.
     """
     if not is_abroad(message) and (own := message.approved.get(provider)):
         return Approved(own, message.values)
@@ -97,17 +120,27 @@ def approved_for(message: Message, settings: ProcessSettings, provider: str, pre
     def read_templates(kind: str) -> dict[str, str]:
         return by_language(getattr(settings, f"{prefix}_{where}{kind}templates"))
 
+    def find_exact(kind: str) -> str | None:
+        if is_abroad(message):
+            return None
+        exact = read_templates(kind)
+        # a vague text that the reader understands is better than an exact one in another language
+        language = closest(read_templates(_PREFIXES[message.template]) | exact, message.locale)
+        return exact.get(language) if language else None
+
     if message.day:
         templates = read_templates(_ANSWER)
         if language := closest(templates, message.locale):
             return Approved(templates[language], (format_short_date(message.day, language),), "day")
-    if message.number and message.template in _CASE_PREFIXES and not is_abroad(message):
-        templates = read_templates(_CASE_PREFIXES[message.template])
-        # a vague text that the reader understands is better than an exact one in another language
-        language = closest(read_templates(_NOTIFICATION) | templates, message.locale)
-        if language and language in templates:
-            return Approved(templates[language], (message.number[-_NUMBER_DIGITS:],), "number")
+    case_prefix = _CASE_PREFIXES.get(message.template)
+    if message.number and case_prefix and (template := find_exact(case_prefix)):
+        return Approved(template, (message.number[-_NUMBER_DIGITS:],), "number")
+    if message.change in _NOTICE_PREFIXES and (template := find_exact(_NOTICE_PREFIXES[message.change])):
+        return Approved(template, message.values)
     templates = read_templates(_PREFIXES[message.template])
+    if not templates and message.template == MandateOffered.type:
+        # the general text asks to sign in, and the home page shows the offer
+        templates = read_templates(_NOTIFICATION)
     if language := closest(templates, message.locale):
         return Approved(templates[language], message.values)
     return None

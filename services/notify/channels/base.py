@@ -52,6 +52,7 @@ class Message:
     - `number`: the number of the case, if the message is about one.
     - `desk`: who works on the case. Only channels whose messages are sent by people need it.
     - `how_to_reply`: a line for providers that pass replies on to us.
+    - `change`: what a security notice is about, as a word of `contracts.security`.
     """
 
     id: str
@@ -70,6 +71,7 @@ class Message:
     day: date | None = None
     expires_at: datetime | None = None
     number: str | None = None
+    change: str = ""
 
 
 class NotSent(Exception):

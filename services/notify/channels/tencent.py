@@ -56,6 +56,10 @@ class TencentSettings(ProcessSettings):
         ),
     )
     sms_notice_templates: Templates = ""
+    sms_notice_sign_in_templates: Templates = ""
+    sms_notice_mandate_templates: Templates = ""
+    sms_notice_credentials_templates: Templates = ""
+    sms_notice_recovery_templates: Templates = ""
     sms_recovery_templates: Templates = ""
     sms_abroad_templates: Templates = ""
     sms_abroad_notice_templates: Templates = ""
@@ -70,6 +74,8 @@ class TencentSettings(ProcessSettings):
     sms_company_templates: Templates = ""
     sms_record_templates: Templates = ""
     sms_guardian_templates: Templates = ""
+    sms_mandate_offer_templates: Templates = ""
+    sms_closed_templates: Templates = ""
     sms_reply_templates: Templates = ""
     sms_received_templates: Templates = ""
     sms_decided_templates: Templates = ""
@@ -82,6 +88,8 @@ class TencentSettings(ProcessSettings):
     sms_abroad_company_templates: Templates = ""
     sms_abroad_record_templates: Templates = ""
     sms_abroad_guardian_templates: Templates = ""
+    sms_abroad_mandate_offer_templates: Templates = ""
+    sms_abroad_closed_templates: Templates = ""
     sms_abroad_reply_templates: Templates = ""
     sms_abroad_news_templates: Templates = ""
     sms_a_minute: int | None = Field(

@@ -29,6 +29,14 @@ EXAMPLE: Final = CaseState(
     delivery=("download", "counter"),
     valid_until=date(2027, 12, 31),
     code="abcde-fghjk",
+    office={"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"},
+    collect_at={
+        "hall": None,
+        "name": {"zh-Hans": "市民中心政务大厅", "zh-Hant": "市民中心政務大廳", "en": "Civic Centre hall"},
+        "address": None,
+        "hours": None,
+        "phone": None,
+    },
 )
 """An invented state of a case. It is used to preview a text without a real case."""
 

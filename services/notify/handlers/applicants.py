@@ -32,12 +32,14 @@ def notify_applicant(session: Session, envelope: Envelope) -> None:
     if _is_followed_by_decision(envelope) or _is_about_shared_document(event):
         return
     notice_id = envelope.id
+    number = event.number
     item = event.item
     if isinstance(event, CaseSubmitted) and event.joint != ABSENT:
         recipients.record_bundle_part(session, event, _name_joint_filing(event))
     if isinstance(event, CaseSubmitted) and event.joint_item != ABSENT:
         # Parts that were filed together get the same id, so only the first of them adds a message.
         notice_id = _name_joint_filing(event)
+        number = event.joint
         item = event.joint_item
     wording = choose_wording(envelope)
     notice = Notice(
@@ -45,7 +47,7 @@ def notify_applicant(session: Session, envelope: Envelope) -> None:
         event=wording.kind,
         recipient=event.applicant,
         at=envelope.time,
-        number=event.number,
+        number=number,
         item=item,
         answer_by=wording.day,
         is_helped=envelope.actor == AGENT,

@@ -9,9 +9,12 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import (
     ApplyNow,
     CertificateEnding,
+    CertificateRevoked,
     CompanyStated,
     DraftEvent,
     DraftItemWithdrawn,
+    MandateAgreed,
+    MandateOffered,
     MessageEvent,
     OfferMade,
     RaterEvent,
@@ -21,7 +24,7 @@ from onehall.contracts.events import (
     ReminderEvent,
 )
 from services.notify import recipients
-from services.notify.domain import DEFAULT_CHANNELS, NOTIFICATION_CHANNELS
+from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
 from services.notify.handlers.case_wording import find_due_day
 from services.notify.handlers.events import ABSENT, read_day, read_text, require_event
 from services.notify.store import Notice
@@ -50,11 +53,24 @@ def notify_of_draft(session: Session, envelope: Envelope) -> None:
 
 
 def notify_of_item(session: Session, envelope: Envelope) -> None:
-    """Notify somebody that they can apply for a service now, or that it is offered to them."""
+    """Notify somebody that they can apply for a service now, that it is offered to them, or that its certificate was
+    revoked."""
     event = envelope.data
-    if not isinstance(event, ApplyNow | OfferMade):
+    if not isinstance(event, ApplyNow | OfferMade | CertificateRevoked):
         raise TypeError(f"{envelope.type} is about no service")
     notice = Notice(envelope.id, envelope.type, event.applicant, envelope.time, item=event.item)
+    recipients.add_notification(session, notice, NOTIFICATION_CHANNELS)
+
+
+def notify_of_mandate(session: Session, envelope: Envelope) -> None:
+    event = require_event(envelope, MandateOffered)
+    notice = Notice(envelope.id, envelope.type, event.account, envelope.time)
+    recipients.add_notification(session, notice, [INBOX] if event.channels == INBOX else NOTIFICATION_CHANNELS)
+
+
+def notify_of_agreement(session: Session, envelope: Envelope) -> None:
+    event = require_event(envelope, MandateAgreed)
+    notice = Notice(envelope.id, envelope.type, event.account, envelope.time)
     recipients.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from chassis.db.database import Session
 from onehall.contracts.envelope import Envelope
-from onehall.contracts.events import ItemReviewEnded, ItemReviewWanted, WorkShared
+from onehall.contracts.events import GuardianshipToCheck, ItemReviewEnded, ItemReviewWanted, WorkShared
 from services.notify import store
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.handlers.events import read_text, require_event
@@ -30,3 +30,8 @@ def notify_of_review(session: Session, envelope: Envelope) -> None:
     kind = f"work.item-{event.outcome}"
     notice = Notice(envelope.id, kind, event.account, envelope.time, read_text(event.blank), event.item)
     store.add_notification(session, notice, DEFAULT_CHANNELS)
+
+
+def notify_second_clerk(session: Session, envelope: Envelope) -> None:
+    event = require_event(envelope, GuardianshipToCheck)
+    store.add_notification(session, Notice(envelope.id, envelope.type, event.account, envelope.time), DEFAULT_CHANNELS)

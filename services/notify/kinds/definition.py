@@ -28,7 +28,7 @@ class Audience(Enum):
 class Reference(Enum):
     """What the `number` of a notification identifies."""
 
-    CASE = "a case"
+    CASE = "a case or a joint case"
     MESSAGE = "a person's message to a department"
     COUNT = "how many cases were assigned at once"
     SUCCESSOR = "the service item that replaces a withdrawn one, if there is one"

@@ -12,7 +12,7 @@ NUMBER: Final = ("number", "link")
 ITEM: Final = ("item", "link")
 CASE: Final = (
     *("number", "item", "link", "progress", "missing", "until", "by", "due", "checked_by", "delivery", "valid_until"),
-    *("step", "later_step", "collection"),
+    *("step", "later_step", "collection", "office", "collect_at"),
     *RATE,
 )
 

@@ -160,7 +160,7 @@ certificate is valid again."""
 REMINDERS: Final = _by_name(
     Kind("reminder.step-due", ACTION, Audience.APPLICANT, pages.CASE, fields.CASE, Reference.CASE,
          at_night=AtNight.WAITS, true_while=(*_IN_HAND, "provisionally_accepted"),
-         superseded_by=("reminder.step-due",)),
+         superseded_by=("reminder.step-due",), sms_template="question"),
     Kind("reminder.answer-due", ACTION, Audience.APPLICANT, pages.CASE, fields.CASE, Reference.CASE,
          at_night=AtNight.WAITS, true_while=("correction_requested", "provisionally_accepted"),
          superseded_by=("reminder.answer-due", "case.correction-requested"), sms_template="question", is_request=True),
@@ -169,6 +169,8 @@ REMINDERS: Final = _by_name(
     Kind("reminder.result-waiting", ACTION, Audience.APPLICANT, pages.CASE, fields.CASE, Reference.CASE,
          at_night=AtNight.WAITS, true_while=DECIDED, superseded_by=("reminder.result-waiting", *_REVOKED),
          sms_template="collect"),
+    Kind("joint.part-not-begun", ACTION, Audience.APPLICANT, pages.CASE, fields.CASE, Reference.CASE,
+         at_night=AtNight.WAITS, sms_template="decided"),
     Kind("reminder.certificate-ending", ACTION, Audience.APPLICANT, pages.CASE, fields.CASE, Reference.CASE,
          at_night=AtNight.WAITS, true_while=DECIDED, superseded_by=("reminder.certificate-ending", *_REVOKED)),
 )
@@ -210,8 +212,10 @@ OF_ITEMS: Final = _by_name(
          at_night=AtNight.WAITS),
     Kind("offer.made", ACTION, Audience.PERSON, pages.OFFERS, fields.ITEM, Reference.NOTHING,
          at_night=AtNight.WAITS, sms_template="offer"),
+    Kind("certificate.revoked", ACTION, Audience.PERSON, pages.CERTIFICATES, fields.ITEM, Reference.NOTHING),
 )
-"""These go to people who wait for a service item, or are listed for it. There need not be an application."""
+"""These go to people who wait for a service item, are listed for it, or hold its certificate.
+There need not be an application."""
 
 OF_DRAFTS: Final = _by_name(
     Kind("draft.expiring", ACTION, Audience.PERSON, pages.DRAFTS, fields.ITEM, Reference.NOTHING,
@@ -281,6 +285,9 @@ _WITH_OWN_HANDLER: Final = _by_name(
     Kind(REPLY_NOT_COUNTED, ACTION, Audience.PERSON, pages.CASE, fields.CASE, Reference.CASE,
          at_night=AtNight.OWN_ACT, sms_template="reply", is_about_rating=True),
     Kind("account.registered", ACTION, Audience.PERSON, pages.HOME, fields.LINK, Reference.NOTHING),
+    Kind("mandate.offered", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING,
+         sms_template="mandate_offer"),
+    Kind("mandate.agreed", ACTION, Audience.PERSON, pages.HOME, fields.LINK, Reference.NOTHING),
     Kind("company.stated", ACTION, Audience.PERSON, pages.COMPANIES, fields.ITEM, Reference.NOTHING,
          sms_template="company"),
     Kind("record.read-at-counter", ACTION, Audience.PERSON, pages.ACCESS_LOG, fields.LINK, Reference.NOTHING,
@@ -357,6 +364,7 @@ TO_STAFF: Final = _by_name(
          superseded_by=("work.copies-remain",)),
     Kind("work.staff-added", ACTION, Audience.SUPERVISORS, pages.NEW_STAFF, fields.LINK, Reference.NOTHING,
          at_night=AtNight.WAITS),
+    Kind("work.guardianship-to-check", WORK, Audience.OFFICER, pages.GUARDIANSHIPS, fields.LINK, Reference.NOTHING),
     Kind(UNSTAFFED, ACTION, Audience.SUPERVISORS, pages.ITEM, fields.OFFICE, Reference.NOTHING),
     Kind("work.unstaffed-further", ACTION, Audience.OPERATORS, pages.STAFF, fields.OFFICE, Reference.NOTHING),
 )
@@ -397,6 +405,11 @@ def events_of(topics: Collection[str]) -> list[str]:
 
 
 TO_APPLICANTS: Final = [kind.name for kind in KINDS.values() if kind.audience is Audience.APPLICANT]
+FOR_AGENTS: Final = frozenset(
+    name for name in (*TO_APPLICANTS, *OF_DRAFTS, "reminder.apply-now") if not KINDS[name].is_about_rating
+)
+"""Whoever may act for the recipient gets these, too. Ratings and offers are personal. No message contains the answer
+to an enquiry."""
 REQUESTS: Final = [kind.name for kind in KINDS.values() if kind.is_request]
 
 URGENT_LETTERS: Final = [kind.name for kind in KINDS.values() if kind.is_by_letter and kind.topic == ACTION]
@@ -404,6 +417,6 @@ URGENT_LETTERS: Final = [kind.name for kind in KINDS.values() if kind.is_by_lett
 
 ABOUT_OWN_MATTERS: Final = frozenset(
     (*TO_APPLICANTS, *OF_DRAFTS, *OF_RATINGS, *OF_MESSAGES, *CALLED_OFF, *TO_STAFF, *DIGESTS)
-)
+) | {"certificate.revoked", "mandate.agreed"}
 """The texts for which "there is news of your matter" is true. A cancelled booking is among them, because the request to
 sign in may save somebody the trip."""

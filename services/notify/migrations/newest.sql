@@ -205,7 +205,8 @@ CREATE TABLE messages (
     is_helped boolean DEFAULT false NOT NULL,
     reach text,
     ticket jsonb,
-    on_behalf_of text
+    on_behalf_of text,
+    awaits_agents boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE news_channels (
@@ -288,7 +289,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0044');
+INSERT INTO alembic_version VALUES ('0045');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -409,6 +410,8 @@ CREATE INDEX deliveries_of_recipient ON deliveries USING btree (recipient);
 
 CREATE INDEX deliveries_of_reference ON deliveries USING btree (reference, provider) WHERE (reference IS NOT NULL);
 
+CREATE INDEX deliveries_on_behalf ON deliveries USING btree (on_behalf_of) WHERE (on_behalf_of <> ''::text);
+
 CREATE INDEX deliveries_to_post ON deliveries USING btree (department, created_at) WHERE ((channel = 'letter'::text) AND (status = ANY (ARRAY['pending'::text, 'printed'::text])));
 
 CREATE INDEX deliveries_waiting ON deliveries USING btree (channel, next_attempt_at) WHERE (status = 'pending'::text);
@@ -417,11 +420,15 @@ CREATE INDEX escalations_next ON escalations USING btree (next_attempt_at);
 
 CREATE INDEX messages_asking ON messages USING btree (answer_by) WHERE (answer_by IS NOT NULL);
 
+CREATE INDEX messages_awaiting_agents ON messages USING btree (at, id) WHERE awaits_agents;
+
 CREATE INDEX messages_of_case ON messages USING btree (number) WHERE (number IS NOT NULL);
 
 CREATE INDEX messages_of_matter ON messages USING btree (recipient, number, at DESC);
 
 CREATE INDEX messages_of_recipient ON messages USING btree (recipient, at DESC, id DESC);
+
+CREATE INDEX messages_on_behalf ON messages USING btree (on_behalf_of) WHERE (on_behalf_of <> ''::text);
 
 CREATE INDEX messages_unread ON messages USING btree (recipient) WHERE (read_at IS NULL);
 

@@ -13,10 +13,11 @@ from typing import Any
 
 from chassis.db.database import Session
 from onehall.contracts.errors import InvalidInput, NotFound
-from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, INBOX, MAIL
+from services.notify.domain import BY_HAND, CHANNELS, DEFAULT_CHANNELS, INBOX, LETTER, MAIL, SMS
 from services.notify.kinds.table import events_of
 from services.notify.kinds.topics import ACTION, DIGEST, OPTIONAL, TOPICS
 from services.notify.preferences import digests, store
+from services.notify.preferences.domain import Contact
 from services.notify.preferences.validation import find_errors
 
 Preferences = dict[str, Any]
@@ -31,14 +32,16 @@ _NONE: Preferences = {
 }
 
 
-def get(session: Session, subject: str, time_zone: str) -> Preferences:
+def get(session: Session, subject: str, time_zone: str, contact: Contact | None = None) -> Preferences:
     """Return a person's preferences for messages. `locale` in the result is None if the person has chosen no language.
-    The argument `time_zone` is used if they have chosen no time zone."""
+    The argument `time_zone` is used if they have chosen no time zone. `contact` has their addresses, if known."""
     row = store.find(session, subject)
-    return _present(_chosen(row), _offered(session), time_zone)
+    return _present(_chosen(row), _offered(session), time_zone, contact)
 
 
-def save(session: Session, subject: str, preferences: Mapping[str, Any], time_zone: str) -> Preferences:
+def save(
+    session: Session, subject: str, preferences: Mapping[str, Any], time_zone: str, contact: Contact | None = None
+) -> Preferences:
     """Save a person's preferences for messages and return all of them. Fields that are missing in `preferences` do not
     change."""
     offered = _offered(session)
@@ -62,7 +65,7 @@ def save(session: Session, subject: str, preferences: Mapping[str, Any], time_zo
             ended = [topic for topic in OPTIONAL if not set(_channels_of(chosen, topic)).issubset(offered)]
             chosen["topics"] = chosen["topics"] | {topic: _shown(shown, topic, offered) for topic in ended}
     _save(session, subject, chosen, offered)
-    return _present(chosen, offered, time_zone)
+    return _present(chosen, offered, time_zone, contact)
 
 
 def get_topic(session: Session, token: str) -> str:
@@ -187,7 +190,39 @@ def _ordered(channels: list[str], offered: list[str]) -> list[str]:
     return [channel for channel in offered if channel in channels]
 
 
-def _present(chosen: Preferences, offered: list[str], time_zone: str) -> Preferences:
-    counting = _in_force(chosen, offered)
+def _present(chosen: Preferences, offered: list[str], time_zone: str, contact: Contact | None) -> Preferences:
+    missing = _list_without_address(contact, offered)
+    counting = _with_fallbacks(_in_force(chosen, offered), offered, missing)
     topics = {topic: _shown(counting, topic, offered) for topic in TOPICS}
-    return counting | {"topics": topics, "time_zone": chosen["time_zone"] or time_zone, "offered": offered}
+    zone = chosen["time_zone"] or time_zone
+    shown = counting | {"topics": topics, "time_zone": zone, "offered": offered, "without_address": missing}
+    # the choice is not refused, because letters also go to the address of a case or of a company
+    wants_letters = any(LETTER in channels for channels in topics.values())
+    if wants_letters and contact and not contact.address_of(CHANNELS[LETTER]):
+        shown["needs_postal_address"] = True
+    return shown
+
+
+def _list_without_address(contact: Contact | None, offered: list[str]) -> list[str]:
+    if contact is None:
+        return []
+    return [channel for channel in _ordered([MAIL, SMS], offered) if not contact.address_of(CHANNELS[channel])]
+
+
+def _with_fallbacks(counting: Preferences, offered: list[str], missing: list[str]) -> Preferences:
+    """Return the choices with the channels on which messages arrive. `missing` are those for which the person has no
+    address. A message that has only such a channel falls back to the other one (`deliveries.fall_back`).
+
+    The choices of somebody without any address stay as they are, for the day when they add one.
+    """
+    fallbacks = [channel for channel in _ordered([MAIL, SMS], offered) if channel not in missing]
+    if not fallbacks or not any(_is_used(counting, channel) for channel in missing):
+        return counting
+    topics = {}
+    for topic in TOPICS:
+        used = _counting(counting, topic, offered)
+        topics[topic] = [channel for channel in used if channel not in missing]
+        if topics[topic] != used and set(topics[topic]) <= {INBOX}:
+            topics[topic] += fallbacks
+    switched_on = set(counting["channels"]).union(*topics.values())
+    return counting | {"topics": topics, "channels": _ordered(list(switched_on), list(DEFAULT_CHANNELS))}

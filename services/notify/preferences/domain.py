@@ -6,10 +6,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, time, timedelta
-from typing import Final, Self
+from typing import Final, Protocol, Self
 from zoneinfo import ZoneInfo
 
 from chassis.domain.working_days import Calendar
+from services.notify.domain import Channel
 
 DAY: Final = "day"
 WEEK: Final = "week"
@@ -18,6 +19,11 @@ FREQUENCIES: Final = (DAY, WEEK)
 
 DIGEST_TIME: Final = time(8)
 _MONDAY = 0
+
+
+class Contact(Protocol):
+    def address_of(self, channel: Channel) -> str:
+        """Return the person's address on a channel. It is empty if they have none."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,15 +7,17 @@ differ only in where the text and the address come from, and in their retry poli
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Collection, Mapping, Set
+from collections.abc import Collection, Mapping, Sequence, Set
 from dataclasses import asdict, dataclass, replace
 from typing import Protocol
 
 from chassis.domain.responses.bookings import BookingNotice
 from onehall.contracts import security
 from services.notify.account_rendering import (
+    render_closed,
     render_code,
     render_invitation,
+    render_offer,
     render_request,
     render_security_mail,
     render_short_code,
@@ -23,7 +25,7 @@ from services.notify.account_rendering import (
     render_taken,
 )
 from services.notify.channels.base import Desk, Message, NobodyThere, Refused
-from services.notify.contact_and_case_client import Contact
+from services.notify.contact_and_case_client import Contact, Matter
 from services.notify.custom_templates.cache import TemplateCache
 from services.notify.custom_templates.store import Text as OwnText
 from services.notify.custom_templates.validation import EXAMPLE, EXAMPLE_NAMES, EXAMPLE_NUMBER, EXAMPLE_TICKET
@@ -32,16 +34,19 @@ from services.notify.escalation_rendering import render_work
 from services.notify.kinds.table import TURN_LIFETIME, YOUR_TURN, kind_of
 from services.notify.kinds.topics import DIGESTS, WORK_DIGEST
 from services.notify.locales import DEFAULT_LOCALE
-from services.notify.otp_client import AddressTaken, Code, MandateRequest
+from services.notify.otp_client import AddressTaken, Announcement, Code
 from services.notify.rating_invitation_lookup import INVITATIONS
 from services.notify.rendering import (
+    CLOSED,
     CODE,
     NOTICE,
+    OFFER_TO_NUMBER,
     RECOVERY,
     REQUEST,
     TAKEN,
     CaseState,
     ItemNames,
+    Text,
     Topic,
     how_to_rate,
     known_locale,
@@ -103,6 +108,8 @@ class Contacts(Protocol):
 
     def bookings(self, ids: Collection[str]) -> Mapping[str, BookingNotice]: ...
 
+    def agents(self, matters: Collection[Matter]) -> Mapping[Matter, Sequence[str]]: ...
+
     def item_names(self, item: str) -> ItemNames: ...
 
 
@@ -144,6 +151,7 @@ class Notifications:
         self._messages = Batcher(directory.case_states)
         self._names = Batcher(lambda items: {item: directory.item_names(item) for item in items})
         self._bookings = Batcher(directory.bookings)
+        self._agents = Batcher(directory.agents)
         self._base_url = base_url
         self._texts = texts
         self._night = night
@@ -161,7 +169,8 @@ class Notifications:
         contact = await pending
         channel = CHANNELS[claim.delivery_type.channel]
         address = contact.address_of(channel) if contact else ""
-        if contact and not address and not contact.has_address and kind.is_by_letter:
+        is_applicants = kind.is_by_letter and not pieces[0].topic.is_for_agent
+        if contact and not address and not contact.has_address and is_applicants:
             (piece,) = pieces
             address = _address_of_case(piece.topic.case_state, channel.name)
             pieces = [replace(piece, topic=replace(piece.topic, is_without_sign_in=True))]
@@ -256,10 +265,20 @@ class Notifications:
             case_state = await self._messages.get(topic.message_id)
         if case_state is not None and not topic.kind.is_still_true(case_state.status, case_state.decision):
             raise NotWanted
+        if topic.is_for_agent:
+            await self._require_mandate(claim)
+            # the progress link and the code would still work after the mandate has ended
+            case_state = case_state and replace(case_state, code=None, progress_link=None, helpers={})
         topic = replace(topic, case_state=case_state)
         if not is_still_with(topic, claim.recipient):
             raise NotWanted
         return topic
+
+    async def _require_mandate(self, claim: Claim) -> None:
+        """Raise `NotWanted` if the recipient's mandate has ended while the message waited."""
+        agents = await self._agents.get(Matter(claim.on_behalf_of or "", claim.item or "", claim.number))
+        if claim.recipient not in (agents or ()):
+            raise NotWanted
 
     async def _booking(self, claim: Claim) -> BookingNotice | None:
         """Raise `NotWanted` if an agent's mandate has ended while the message waited."""
@@ -344,7 +363,7 @@ class ForStaff(Notifications):
 
 
 class CodeSource(Protocol):
-    def find(self, challenges: Set[str]) -> Mapping[str, Code | AddressTaken | MandateRequest]: ...
+    def find(self, challenges: Set[str]) -> Mapping[str, Code | AddressTaken | Announcement]: ...
 
     def confirm_sent(self, challenges: Collection[str]) -> None: ...
 
@@ -373,13 +392,21 @@ class Codes:
         if isinstance(code, AddressTaken):
             text = render_taken(code.locale, is_short=claim.delivery_type.channel == SMS)
             return Message(claim.id, code.address, code.locale, text, claim.created_at, TAKEN)
-        if isinstance(code, MandateRequest):
-            text = render_request(code.locale, self._base_url)
-            return Message(claim.id, code.address, code.locale, text, claim.created_at, REQUEST)
+        if isinstance(code, Announcement):
+            template, text = self._announce(code, is_short=claim.delivery_type.channel == SMS)
+            return Message(claim.id, code.address, code.locale, text, claim.created_at, template)
         write = render_short_code if claim.delivery_type.channel == SMS else render_code
         text = write(code.locale, code.code, code.minutes)
         values = (code.code, str(code.minutes))
         return Message(claim.id, code.address, code.locale, text, claim.created_at, CODE, values)
+
+    def _announce(self, announcement: Announcement, *, is_short: bool) -> tuple[str, Text]:
+        """Return the name of the approved template, and the text."""
+        if announcement.purpose == "account-closed":
+            return CLOSED, render_closed(announcement.locale, is_short=is_short)
+        if announcement.purpose == "mandate-offer":
+            return OFFER_TO_NUMBER, render_offer(announcement.locale, self._base_url)
+        return REQUEST, render_request(announcement.locale, self._base_url)
 
     async def is_waiting_for(self, address: str, challenges: Collection[str]) -> bool:
         """Whether the code of one of these challenges is still to be sent to this address."""
@@ -422,7 +449,9 @@ class Notices:
             raise Refused("NothingToSay")
         template = RECOVERY if notice.change == security.RECOVERY_LINK else NOTICE
         values = tuple((notice.code or "").split("-"))
-        return Message(claim.id, notice.address, notice.locale, text, claim.created_at, template, values)
+        return Message(
+            claim.id, notice.address, notice.locale, text, claim.created_at, template, values, change=notice.change
+        )
 
     async def sent(self, claim: Claim) -> None:
         """Do nothing. One-time codes are deleted once they are sent, but a notice stays valid."""

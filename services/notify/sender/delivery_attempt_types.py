@@ -43,7 +43,8 @@ class Claim:
     - `codes_ahead`: for a text message, the challenges whose codes wait to be sent, to any phone.
     - `correlation_id`: the id of the request that caused the message.
     - `traceparent`: the span in which the delivery was created, if traces are switched on.
-    - `company_name`: the company as whose member the recipient gets it. `on_behalf_of` is its account.
+    - `company_name`: the company as whose member the recipient gets it. `on_behalf_of` is its account, or that of
+      the person for whom they act.
     """
 
     id: str

@@ -100,7 +100,7 @@ class Route:
                     return SendResult(unavailable=unavailable)
                 try:
                     async with self._daily_limits.counting(provider.name, message, is_urgent=is_urgent):
-                        reference = await self._try(provider, message)
+                        reference = await self._try_templates(provider, message)
                     return SendResult(provider.name, reference, unavailable=unavailable)
                 except DailyLimitReached as reached:
                     errors.append(reached)
@@ -115,6 +115,17 @@ class Route:
                     if not _may_try_next_provider(error, is_urgent):
                         break
         return SendResult(error=_verdict(errors), unavailable=unavailable)
+
+    async def _try_templates(self, provider: Provider, message: Message) -> str | None:
+        """Offer a message to a provider. A security notice must not wait until its optional template is approved, so it
+        falls back to the general one."""
+        try:
+            return await self._try(provider, message)
+        except TextRefused:
+            general = replace(message, change="")
+            if ProviderText.of(provider, general) == ProviderText.of(provider, message):
+                raise
+        return await self._try(provider, general)
 
     async def _try(self, provider: Provider, message: Message) -> str | None:
         state = self.states[provider.name]

@@ -89,7 +89,7 @@ short-subjects:
   case.passed-on: Documents on the way
   case.papers-returned: Documents are back
   case.transferred: Now at right office
-  case.delivered: Result delivered
+  case.delivered: Result given or sent
   work.delivery-undone: Result still waiting
   case.result-revoked: Result now invalid
   case.evidence-answered: Check your document
@@ -105,6 +105,7 @@ short-subjects:
   reminder.answer-due: Still not complete
   reminder.appointment: Appointment soon
   reminder.step-due: It is your turn
+  joint.part-not-begun: Part will not start
   reminder.result-waiting: Collect your result
   reminder.certificate-ending: Certificate expiring
   ticket.moved: "Now at {{ starts_at }}"
@@ -167,6 +168,10 @@ short-subjects:
   work.given-department: Case for your office
   work.webhook-failed: Events not delivered
   work.copies-remain: Copies to erase
+  certificate.revoked: Certificate revoked
+  mandate.agreed: Request agreed to
+  mandate.offered: Act for somebody?
+  work.guardianship-to-check: Guardian to check
   work.staff-added: Accounts to check
   work.unstaffed: Service lacks staff
   work.unstaffed-further: Service lacks staff
@@ -269,6 +274,10 @@ events:
 
       {% if collection == "payment" %}
       The office will pay the money. You do not need to collect a document. You can download the decision from your application.
+      {% elif collection == "to-send" %}
+      The paper document will be sent to the hall where you applied. Do not go there yet: we will tell you when it has arrived.
+      {% elif collection == "post" %}
+      We will send you the result by post. There is nothing to collect.
       {% elif collection == "unannounced" %}
       You can download the result from your application. If there is a document to collect, we will tell you when it is ready.
       {% elif "download" in delivery and "counter" in delivery %}
@@ -281,6 +290,10 @@ events:
       We send you the result by post. You do not need to do anything.
       {% else %}
       Open your application to see the result and what comes next.
+      {% endif %}
+      {% if collect_at and "counter" in delivery %}
+
+      Where to collect it: {{ collect_at }}
       {% endif %}
 
   case.answered:
@@ -303,6 +316,10 @@ events:
       The result of "{{ item }}" ({{ number }}) is ready.
 
       Please collect it at the counter, and bring your identity document. Your application says where and when.
+      {% if collect_at %}
+
+      Where to collect it: {{ collect_at }}
+      {% endif %}
 
   case.refused:
     subject: "Your application has been refused: {{ item }}"
@@ -779,6 +796,10 @@ events:
       Another department now works on your application for "{{ item }}" ({{ number }}). The time limit stays the same.
 
       Open your application to see which department it is.{% if not step %} You do not need to do anything.{% endif %}
+      {% if office %}
+
+      Your application is now with: {{ office }}
+      {% endif %}
 
   case.passed-on:
     subject: "Your documents are on their way: {{ item }}"
@@ -800,13 +821,17 @@ events:
       Your application for "{{ item }}" ({{ number }}) is now with the department that decides on it. The promised limit stays the same.
 
       Open your application to see where it went and why. You do not need to apply again.
+      {% if office %}
+
+      Your application is now with: {{ office }}
+      {% endif %}
 
   case.delivered:
-    subject: "Your result has been delivered: {{ item }}"
+    subject: "Your result was handed over or posted: {{ item }}"
     body: |
-      The result of "{{ item }}" ({{ number }}) has been delivered.
+      The result of "{{ item }}" ({{ number }}) has been handed over or posted to you.
 
-      Open your application to see how it was delivered. If you have not received the result, please contact the department.
+      Open your application to see which. The post may take a few days. If you do not get the result, please contact the department.
 
   work.delivery-undone:
     subject: "Your result is still waiting for you: {{ item }}"
@@ -825,11 +850,11 @@ events:
       Your application also says what you can do if you do not agree.
 
   case.evidence-answered:
-    subject: "Please check the document that we requested for you: {{ item }}"
+    subject: "Please read the answer about a document that we requested: {{ item }}"
     body: |
       Your application for "{{ item }}" ({{ number }}) needs a document. We requested it from the organisation that issues it, and have an answer.
 
-      Please open your application and check the document. We use it only after you have confirmed it.
+      Please open your application. If the document has arrived, we use it only after you have confirmed it. If not, the page says what to do.
 
   case.evidence-overdue:
     subject: "A document that we requested for you is late: {{ item }}"
@@ -947,6 +972,13 @@ events:
 
       Open your application to see what to do, and where. We continue once the step is confirmed, and the time limit is paused until then.
 
+  joint.part-not-begun:
+    subject: "This part will not start: {{ item }}"
+    body: |
+      "{{ item }}" is a part of your application {{ number }}. It will not start, because it needs another part that is not approved.
+
+      Open your application to see why, and what has become of the other parts. This part starts only if a review approves that one after all. Otherwise, apply for it again when you have what it needs.
+
   reminder.result-waiting:
     subject: "You have not collected your result yet: {{ item }}"
     body: |
@@ -956,6 +988,10 @@ events:
       Please download it from your application, or collect it at the counter. Bring your identity document to the counter.
       {% else %}
       Please collect it at the counter, and bring your identity document.
+      {% endif %}
+      {% if collect_at %}
+
+      Where to collect it: {{ collect_at }}
       {% endif %}
 
   reminder.certificate-ending:
@@ -1197,6 +1233,30 @@ events:
     subject: "The legal representative of your company was updated"
     body: |
       "My companies" shows your companies and your role in each. If this is wrong, take your identity card and the business licence to a service hall.
+  certificate.revoked:
+    subject: "Your certificate is no longer valid: {{ item }}"
+    body: |
+      The office has revoked your certificate from "{{ item }}". Please do not use it any more.
+
+      For the reasons, and for how to object, take your identity document to a service hall.
+  mandate.agreed:
+    subject: "Your request to act for somebody was agreed to"
+    body: |
+      The person whom you asked has agreed. The home page shows who it is, and what to do next.
+
+      If you asked to act in all matters, a clerk must see the documents at a counter first, unless one has done so already.
+  mandate.offered:
+    subject: "Somebody wants you to act for them"
+    body: |
+      Open “Acting for others” to see who it is and what it is about. You can accept or decline there within 14 days.
+
+      Do not accept if you do not know them.
+  work.guardianship-to-check:
+    subject: "A guardianship needs a second clerk"
+    body: |
+      Another clerk has recorded a guardianship. It has no effect until a second clerk confirms it.
+
+      When the guardian shows you the original proof, open the list of waiting guardianships at the counter, and confirm or end it.
   account.guardian-added:
     subject: "A guardian was recorded for you"
     body: |
@@ -1306,8 +1366,8 @@ security:
       subject: "We have blocked your password to protect your account"
       body: "Somebody told us that a change of your account was not made by you. So we signed out every browser and app, and the old password no longer works. Please set a new password: choose \"Forgotten your password?\" on the sign-in page, or come to a counter."
     other:
-      subject: "Your sign-in methods have changed"
-      body: "Somebody changed the sign-in methods of your account."
+      subject: "A security notice about your account"
+      body: "Something happened that concerns the security of your account."
   more:
     none: ""
     inbox: "If it was you, you do not need to do anything. If it was not you, tell us here at once. We then sign out every browser and app, and undo the change where we can."
@@ -1325,6 +1385,8 @@ sms:
   recovery: "{{ subject }}: {{ link }} Give this link to nobody."
   taken: "This number has an account already, so we sent no code. Yours? Sign in. Not yours? Use an email address, or come to a counter."
   request: "Somebody asks to do things for you here. See who and what: {{ link }} Do not agree if you do not know them."
+  mandate-offer: "Somebody wants you to act for them. Within 14 days, sign in or register with this number: {{ link }} Do not accept if you do not know them."
+  closed: "Your account is closed. Certificates stay valid. To get them back, or if this was not you, take your ID to a service hall."
   rate: "Or reply with a digit: 5 very satisfied, 4, 3, 2, 1 very dissatisfied. Replies are not anonymous."
 
 # a mail that lists several events. Variables: count, news (subjects and links)
@@ -1394,6 +1456,21 @@ item-change:
 # the last line of a bulletin that is also posted to WeChat
 bulletin-post:
   more: Choose “Read more” for the whole text, with attachments, videos and later corrections.
+
+# before the subject and the body, for a guardian or an agent
+agent:
+  subject: For somebody else
+  body: You get this message because you may act for somebody else. It is about their matter, and they get it, too.
+
+closed:
+  subject: "Your account is closed"
+  body: |
+    Your account is closed, and we have deleted your identity details.
+
+    Any certificates that you hold stay valid. To have them in a new account, register again and take your identity document to a service hall. Go there, too, if you did not close the account yourself.
+
+    {{ platform }}
+    This email was sent automatically. Please do not reply to it.
 
 booking:
   agent: You have made this booking for somebody else.

@@ -151,6 +151,10 @@ events:
 
       {% if collection == "payment" %}
       款项由办理部门发放，您不用到窗口领取证件。决定书可以在申请页面下载。
+      {% elif collection == "to-send" %}
+      纸质证照将送到您提交申请的大厅。现在不用去，送到后我们会另行通知您。
+      {% elif collection == "post" %}
+      结果将邮寄给您，不用来大厅。
       {% elif collection == "unannounced" %}
       办理结果可以在申请页面下载。如有证件需要领取，办好后我们会另行通知您。
       {% elif "download" in delivery and "counter" in delivery %}
@@ -163,6 +167,10 @@ events:
       结果将邮寄给您，您不用再做什么。
       {% else %}
       结果和接下来要做的，请见申请页面。
+      {% endif %}
+      {% if collect_at and "counter" in delivery %}
+
+      领取地点：{{ collect_at }}
       {% endif %}
 
   case.answered:
@@ -185,6 +193,10 @@ events:
       您“{{ item }}”（申请编号 {{ number }}）的办理结果已经可以领取。
 
       请带上身份证件到窗口领取，地点和时间见申请页面。
+      {% if collect_at %}
+
+      领取地点：{{ collect_at }}
+      {% endif %}
 
   case.refused:
     subject: "您的申请没有批准：{{ item }}"
@@ -658,6 +670,10 @@ events:
       您申请的“{{ item }}”（申请编号 {{ number }}）已转由另一部门办理，原期限不变。
 
       是哪个部门、由谁转出，请见申请页面。您无需再跑一趟。
+      {% if office %}
+
+      现在的办理部门：{{ office }}
+      {% endif %}
 
   case.passed-on:
     subject: "您的材料正在转送：{{ item }}"
@@ -679,13 +695,17 @@ events:
       您的“{{ item }}”（申请编号 {{ number }}）已经转到负责的部门办理，承诺的期限不变。
 
       申请页面写明转到哪里以及原因。您不需要重新申请。
+      {% if office %}
+
+      现在的办理部门：{{ office }}
+      {% endif %}
 
   case.delivered:
-    subject: "办理结果已交给您：{{ item }}"
+    subject: "办理结果已交给或寄给您：{{ item }}"
     body: |
-      您申请的“{{ item }}”（申请编号 {{ number }}）的办理结果已经交给您。
+      您申请的“{{ item }}”（申请编号 {{ number }}）的办理结果已经交给或寄给您。
 
-      怎样交给您的，请见申请页面。如果您没有收到，请联系办理部门。
+      具体方式请见申请页面。邮寄需要几天。如果您一直没有收到，请联系办理部门。
 
   work.delivery-undone:
     subject: "您的办理结果还可以领取：{{ item }}"
@@ -704,11 +724,11 @@ events:
       如果您不同意，申请页面上写明了可以怎么办。
 
   case.evidence-answered:
-    subject: "请查看为您调取的证明：{{ item }}"
+    subject: "请查看调取证明的结果：{{ item }}"
     body: |
       您申请的“{{ item }}”（申请编号 {{ number }}）所需的一份证明，出具单位已经答复。
 
-      请在申请页面查看。您确认之后，我们才会使用。
+      请在申请页面查看。调取到的证明，您确认之后我们才会使用；没有调取到的，页面上写明了怎么办。
 
   case.evidence-overdue:
     subject: "为您调取的证明没有按时收到：{{ item }}"
@@ -826,6 +846,13 @@ events:
 
       请打开申请，按页面提示办理。这一步确认完成后，我们继续办理。等待期间，办理期限暂停计算。
 
+  joint.part-not-begun:
+    subject: "这个事项不会开始办理：{{ item }}"
+    body: |
+      “{{ item }}”是您的申请（申请编号 {{ number }}）中的一个事项。它以另一个事项获得批准为前提，而那个事项没有获得批准，所以不会开始办理。
+
+      原因和其他事项的情况，请在申请页面查看。只有那个事项经复查获得批准，这个事项才会开始办理。否则，请在具备条件后重新申请。
+
   reminder.result-waiting:
     subject: "您的办理结果还未领取：{{ item }}"
     body: |
@@ -835,6 +862,10 @@ events:
       请在申请页面下载，或者带上身份证件到窗口领取。
       {% else %}
       请带上身份证件到窗口领取。
+      {% endif %}
+      {% if collect_at %}
+
+      领取地点：{{ collect_at }}
       {% endif %}
 
   reminder.certificate-ending:
@@ -1076,6 +1107,30 @@ events:
     subject: "您所在企业的法定代表人信息已更新"
     body: |
       您可以在“我的企业”中查看所在的企业和自己的身份。如有错误，请带身份证和营业执照到政务大厅核实。
+  certificate.revoked:
+    subject: "您的证照已失效：{{ item }}"
+    body: |
+      办理部门已撤销您通过“{{ item }}”取得的证照，请不要再使用。
+
+      如需了解原因和提出异议的办法，请带身份证件到政务大厅查询。
+  mandate.agreed:
+    subject: "对方已同意由您代办"
+    body: |
+      对方已同意您的代办请求。请打开首页，查看是谁、下一步怎么办。
+
+      如果请求代办全部事项，且还没有到窗口核验过证件，需要先到窗口核验。
+  mandate.offered:
+    subject: "有人想请您代办事项"
+    body: |
+      请打开“代办与授权”，看看是谁、办什么事。十四天内可以在那里接受或拒绝。
+
+      不认识的人，请不要接受。
+  work.guardianship-to-check:
+    subject: "有一项监护人登记等待复核"
+    body: |
+      另一位窗口人员登记了一项监护关系，须经第二位窗口人员复核后才生效。
+
+      监护人出示证明原件后，请在窗口打开待复核的监护人登记，予以确认或撤销。
   account.guardian-added:
     subject: "已为您登记监护人"
     body: |
@@ -1181,8 +1236,8 @@ security:
       subject: "为保护您的账号，密码已停用"
       body: "有人表示您账号的一次变动不是本人操作。所有浏览器和应用均已退出登录，原密码已失效。请在登录页面选择“忘记密码”设置新密码，或到大厅窗口办理。"
     other:
-      subject: "您账号的登录方式有变动"
-      body: "您账号的登录验证方式有变动。"
+      subject: "您的账号有一条安全提醒"
+      body: "您的账号有一项涉及安全的操作。"
   more:
     none: ""
     inbox: "如果是您本人操作，无需理会。如果不是，请立即在这里说明：所有浏览器和应用都会退出登录，能撤销的变动会撤销。"
@@ -1199,6 +1254,8 @@ sms:
   recovery: "{{ subject }}：{{ link }} 切勿将此链接告诉任何人。"
   taken: "此号码已有账号，我们没有发送验证码。您的账号？请直接登录。不是您的？请改用邮箱，或到大厅窗口办理。"
   request: "有人请您同意由其代您办事。请打开 {{ link }} 看看是谁、办什么事。不认识的人，请不要同意。"
+  mandate-offer: "有人想请您代办事项。请在十四天内用本号码登录或注册后查看：{{ link }} 不认识的人，请不要接受。"
+  closed: "您的账号已注销，已有的证照仍然有效。如需找回证照，或非本人操作，请带身份证到政务大厅。"
   rate: "也可直接回复数字评价：5 非常满意，4 满意，3 基本满意，2 不满意，1 非常不满意。回复不匿名。"
 
 # 汇总多条通知的邮件。变量：count、news（标题和链接）
@@ -1253,6 +1310,20 @@ item-change:
 # the last line of a bulletin that is also posted to WeChat
 bulletin-post:
   more: 全文、附件、视频及后续更正，请点击“阅读原文”查看。
+
+agent:
+  subject: 代办
+  body: 这是您可以代办的事项，申请人本人也会收到这条消息。
+
+closed:
+  subject: "您的账号已注销"
+  body: |
+    您的账号已注销，身份信息已经删除。
+
+    已有的证照仍然有效。如需转入新账号，请重新注册，再带身份证件到政务大厅办理。如非本人注销，也请到政务大厅。
+
+    {{ platform }}
+    本邮件由系统自动发送，请勿回复。
 
 booking:
   agent: 这是您为他人办理的预约。

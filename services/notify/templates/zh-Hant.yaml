@@ -151,6 +151,10 @@ events:
 
       {% if collection == "payment" %}
       款項由辦理部門發放，您不用到窗口領取證件。決定書可以在申請頁面下載。
+      {% elif collection == "to-send" %}
+      紙本證照將送到您提交申請的大廳。現在不用去，送到後我們會另行通知您。
+      {% elif collection == "post" %}
+      結果將郵寄給您，不用來大廳。
       {% elif collection == "unannounced" %}
       辦理結果可以在申請頁面下載。如有證件需要領取，辦好後我們會另行通知您。
       {% elif "download" in delivery and "counter" in delivery %}
@@ -163,6 +167,10 @@ events:
       結果將郵寄給您，您不用再做甚麼。
       {% else %}
       結果和接下來要做的，請見申請頁面。
+      {% endif %}
+      {% if collect_at and "counter" in delivery %}
+
+      領取地點：{{ collect_at }}
       {% endif %}
 
   case.answered:
@@ -185,6 +193,10 @@ events:
       您「{{ item }}」（申請編號 {{ number }}）的辦理結果已經可以領取。
 
       請帶上身份證明文件到窗口領取，地點和時間見申請頁面。
+      {% if collect_at %}
+
+      領取地點：{{ collect_at }}
+      {% endif %}
 
   case.refused:
     subject: "您的申請沒有批准：{{ item }}"
@@ -658,6 +670,10 @@ events:
       您申請的「{{ item }}」（申請編號 {{ number }}）已轉由另一部門辦理，原期限不變。
 
       是哪個部門、由誰轉出，請見申請頁面。您不用再跑一趟。
+      {% if office %}
+
+      現在的辦理部門：{{ office }}
+      {% endif %}
 
   case.passed-on:
     subject: "您的材料正在轉送：{{ item }}"
@@ -679,13 +695,17 @@ events:
       您的「{{ item }}」（申請編號 {{ number }}）已經轉到負責的部門辦理，承諾的期限不變。
 
       申請頁面寫明轉到哪裏以及原因。您不需要重新申請。
+      {% if office %}
+
+      現在的辦理部門：{{ office }}
+      {% endif %}
 
   case.delivered:
-    subject: "辦理結果已交給您：{{ item }}"
+    subject: "辦理結果已交給或寄給您：{{ item }}"
     body: |
-      您申請的「{{ item }}」（申請編號 {{ number }}）的辦理結果已經交給您。
+      您申請的「{{ item }}」（申請編號 {{ number }}）的辦理結果已經交給或寄給您。
 
-      怎樣交給您的，請見申請頁面。如果您沒有收到，請聯絡辦理部門。
+      具體方式請見申請頁面。郵寄需要幾天。如果您一直沒有收到，請聯絡辦理部門。
 
   work.delivery-undone:
     subject: "您的辦理結果仍可領取：{{ item }}"
@@ -704,11 +724,11 @@ events:
       如果您不同意，申請頁面上寫明了可以怎麼辦。
 
   case.evidence-answered:
-    subject: "請查看為您調取的證明：{{ item }}"
+    subject: "請查看調取證明的結果：{{ item }}"
     body: |
       您申請的「{{ item }}」（申請編號 {{ number }}）所需的一份證明，簽發機構已經答覆。
 
-      請在申請頁面查看。您確認之後，我們才會使用。
+      請在申請頁面查看。調取到的證明，您確認之後我們才會使用；沒有調取到的，頁面上寫明了怎麼辦。
 
   case.evidence-overdue:
     subject: "為您調取的證明沒有按時收到：{{ item }}"
@@ -826,6 +846,13 @@ events:
 
       請打開申請，按頁面提示辦理。這一步確認完成後，我們繼續辦理。等待期間，辦理期限暫停計算。
 
+  joint.part-not-begun:
+    subject: "這個事項不會開始辦理：{{ item }}"
+    body: |
+      「{{ item }}」是您的申請（申請編號 {{ number }}）中的一個事項。它以另一個事項獲得批准為前提，而那個事項沒有獲得批准，所以不會開始辦理。
+
+      原因和其他事項的情況，請在申請頁面查看。只有那個事項經覆核獲得批准，這個事項才會開始辦理。否則，請在具備條件後重新申請。
+
   reminder.result-waiting:
     subject: "您的辦理結果還未領取：{{ item }}"
     body: |
@@ -835,6 +862,10 @@ events:
       請在申請頁面下載，或者帶上身份證明文件到窗口領取。
       {% else %}
       請帶上身份證明文件到窗口領取。
+      {% endif %}
+      {% if collect_at %}
+
+      領取地點：{{ collect_at }}
       {% endif %}
 
   reminder.certificate-ending:
@@ -1076,6 +1107,30 @@ events:
     subject: "您所在企業的法定代表人資料已更新"
     body: |
       您可以在「我的企業」中查看所在的企業和自己的身份。如有錯誤，請帶身份證和營業執照到政務大廳核實。
+  certificate.revoked:
+    subject: "您的證照已失效：{{ item }}"
+    body: |
+      辦理部門已撤銷您透過「{{ item }}」取得的證照，請不要再使用。
+
+      如需了解原因和提出異議的辦法，請帶身份證件到政務大廳查詢。
+  mandate.agreed:
+    subject: "對方已同意由您代辦"
+    body: |
+      對方已同意您的代辦請求。請開啟首頁，查看是誰、下一步怎麼辦。
+
+      如果請求代辦全部事項，且還沒有到窗口核驗過證件，需要先到窗口核驗。
+  mandate.offered:
+    subject: "有人想請您代辦事項"
+    body: |
+      請開啟「代辦與授權」，看看是誰、辦甚麼事。十四天內可以在那裏接受或拒絕。
+
+      不認識的人，請不要接受。
+  work.guardianship-to-check:
+    subject: "有一項監護人登記等待覆核"
+    body: |
+      另一位窗口人員登記了一項監護關係，須經第二位窗口人員覆核後才生效。
+
+      監護人出示證明原件後，請在窗口開啟待覆核的監護人登記，予以確認或撤銷。
   account.guardian-added:
     subject: "已為您登記監護人"
     body: |
@@ -1181,8 +1236,8 @@ security:
       subject: "為保護您的帳號，密碼已停用"
       body: "有人表示您帳號的一次變動並非本人操作。所有瀏覽器和應用程式均已登出，原密碼已失效。請在登入頁面選擇「忘記密碼」設定新密碼，或到大廳窗口辦理。"
     other:
-      subject: "您帳號的登入方式有變動"
-      body: "您帳號的登入驗證方式有變動。"
+      subject: "您的帳號有一則安全提醒"
+      body: "您的帳號有一項涉及安全的操作。"
   more:
     none: ""
     inbox: "如果是您本人操作，毋須理會。如果不是，請立即在這裏說明：所有瀏覽器和應用程式都會登出，可以撤銷的變動會撤銷。"
@@ -1199,6 +1254,8 @@ sms:
   recovery: "{{ subject }}：{{ link }} 切勿將此連結告訴任何人。"
   taken: "此號碼已有帳號，我們沒有發出驗證碼。您的帳號？請直接登入。不是您的？請改用電郵，或到大廳窗口辦理。"
   request: "有人請您同意由其代您辦事。請開啟 {{ link }} 看看是誰、辦甚麼事。不認識的人，請不要同意。"
+  mandate-offer: "有人想請您代辦事項。請在十四天內用本號碼登入或註冊後查看：{{ link }} 不認識的人，請不要接受。"
+  closed: "您的帳號已註銷，已有的證照仍然有效。如需找回證照，或非本人操作，請帶身份證到政務大廳。"
   rate: "也可直接回覆數字評價：5 非常滿意，4 滿意，3 基本滿意，2 不滿意，1 非常不滿意。回覆不匿名。"
 
 # 彙總多則通知的電郵。變數：count、news（標題和連結）
@@ -1253,6 +1310,20 @@ item-change:
 # the last line of a bulletin that is also posted to WeChat
 bulletin-post:
   more: 全文、附件、影片及後續更正，請點選「閱讀原文」查看。
+
+agent:
+  subject: 代辦
+  body: 這是您可以代辦的事項，申請人本人也會收到這條訊息。
+
+closed:
+  subject: "您的帳號已註銷"
+  body: |
+    您的帳號已註銷，身份資料已經刪除。
+
+    已有的證照仍然有效。如需轉入新帳號，請重新註冊，再帶身份證件到政務大廳辦理。如非本人註銷，也請到政務大廳。
+
+    {{ platform }}
+    本電郵由系統自動發出，請勿回覆。
 
 booking:
   agent: 這是您為他人辦理的預約。

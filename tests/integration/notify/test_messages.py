@@ -182,7 +182,7 @@ def test_parts_that_were_filed_together_are_one_message_about_all_of_them(
     later = replace(case_event(wang, number="3"), joint="J-1")
     notify(notify_database, envelope(first), envelope(second), envelope(later))
     notified = [(message["number"], message["item"]) for message in inbox(notify_database, wang)["items"]]
-    assert sorted(notified) == [("1", "birth"), ("3", "elderly-card")], "a part that begins later is news of its own"
+    assert sorted(notified) == [("3", "elderly-card"), ("J-1", "birth")], "a later part is news of its own"
     assert len(deliveries(notify_database, wang)) == 2
 
 

@@ -27,7 +27,7 @@ from services.notify.deliveries import NOTIFICATION
 from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.handlers.accounts import notify_owner, send_code
 from services.notify.locales import LOCALES
-from services.notify.otp_client import AddressTaken, Code, CodeClient, MandateRequest
+from services.notify.otp_client import AddressTaken, Announcement, Code, CodeClient
 from services.notify.preferences import commands as preferences
 from services.notify.security_notice_client import NoticeClient
 from services.notify.sender.content_lookup import Codes, Notices, Notifications
@@ -184,13 +184,13 @@ def test_challenges_without_a_code_are_looked_up_as_taken_or_announced():
     api = FakeApiClient(
         codes=(200, {"a": code}),
         taken=(200, {"b": {"address": WANG, "kind": "sms", "locale": None}}),
-        announced=(200, {"d": {"address": WANG, "kind": "sms", "locale": "zh-Hant"}}),
+        announced=(200, {"d": {"address": WANG, "kind": "sms", "locale": "zh-Hant", "purpose": "mandate-offer"}}),
     )
     found = CodeClient(cast(Any, api)).find({"a", "b", "c", "d"})
     assert found == {
         "a": Code(WANG, "123456", "en", 5),
         "b": AddressTaken(WANG, "zh-Hans"),
-        "d": MandateRequest(WANG, "zh-Hant"),
+        "d": Announcement(WANG, "zh-Hant", "mandate-offer"),
     }
     addresses = ["/api/v1/codes", "/api/v1/codes/taken", "/api/v1/codes/announced"]
     assert api.asked == list(zip(addresses, [["a", "b", "c", "d"], ["b", "c", "d"], ["c", "d"]], strict=True))
@@ -450,3 +450,42 @@ def test_security_notice_reaches_inbox_mail_phone_and_previous_email(post, mail)
         left = select(store.deliveries.c.status).where(store.deliveries.c.event_id == envelope.id)
         assert [row.status for row in session.execute(left)] == ["sent"] * 3
     assert (message.change, message.notice) == ("totp-added", alert), "security notices ignore what people prefer"
+
+
+def text_about(post: OtpHarness, change: str, **settings: str) -> str:
+    """Return the text message that a notice of this change becomes, with these settings of the provider."""
+    alert = uuid.uuid4().hex
+    event = SecurityChanged(str(uuid.uuid4()), change, alert, "sms")
+    with post.database.transaction() as session:
+        notify_owner(session, Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event))
+    source = NoticeApi("sms")
+    source.answer[alert] = {"change": change, "code": "abcd-efgh-jkmn", "locale": "en", "addresses": {"sms": WANG}}
+    contents = {"notice": Notices({"sms": source.book}, "https://hall.example")}
+    post.send(post.sender({"sms": [post.sms.client(**settings)]}, contents))
+    (message,) = post.sms.messages()
+    assert message["parameters"] == ["abcd", "efgh", "jkmn"]
+    return str(message["text"])
+
+
+GENERAL = "There is a security notice"
+
+
+@pytest.mark.parametrize(
+    ("change", "words"),
+    [
+        (security.NEW_DEVICE, "Somebody signed in"),
+        (security.MANDATE_GIVEN, "act for you"),
+        ("totp-added", "password, sign-in methods or contact details"),
+        (security.RECOVERY_BEGUN, "recovering your account"),
+        (security.PASSKEY_COPIED, GENERAL),
+    ],
+)
+def test_security_text_says_what_has_happened(post, change, words):
+    demo = sms_provider.SETTINGS.items()
+    templates = {name.removeprefix("ONEHALL_").lower(): value for name, value in demo if "_NOTICE_" in name}
+    assert words in text_about(post, change, **templates)
+
+
+@pytest.mark.parametrize("template", ["", "zh-Hans=1000058", "en=7"], ids=["none", "other language", "not approved"])
+def test_general_security_text_replaces_an_unusable_template(post, template):
+    assert GENERAL in text_about(post, security.MANDATE_GIVEN, sms_notice_mandate_templates=template)

@@ -21,6 +21,7 @@ from onehall.contracts.errors import InvalidInput, NotFound
 from services.notify import delivery_tracking, store
 from services.notify.bounces import store as bounces
 from services.notify.bounces.dsn_parser import Report
+from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import DEFAULT_CHANNELS, NOTIFICATION_CHANNELS
 from services.notify.kinds.table import KINDS
@@ -473,3 +474,37 @@ def test_switching_to_a_daily_digest_reschedules_it(hall: PreferencesHarness, wa
     with hall.database.transaction() as session:
         due = session.execute(text("SELECT due_at FROM schedule WHERE key = :key"), {"key": wang}).scalar_one()
     assert due.astimezone(zone) == monday.replace(hour=8) + timedelta(days=1)
+
+
+PHONE_ONLY = Contact("", "en", "Wang", phone="+8613800000001")
+MAIL_ONLY = Contact("wang@example.org", "en", "Wang")
+
+
+@pytest.mark.parametrize(
+    ("contact", "chosen", "shown", "without_address"),
+    [
+        (PHONE_ONLY, ["inbox", "mail"], ["inbox", "sms"], ["mail"]),
+        (PHONE_ONLY, ["inbox"], ["inbox"], ["mail"]),
+        (PHONE_ONLY, ["mail", "letter"], ["letter"], ["mail"]),
+        (MAIL_ONLY, ["sms"], ["mail"], ["sms"]),
+        (Contact("", "en", "Wang"), ["inbox", "mail"], ["inbox", "mail"], ["mail", "sms"]),
+        (None, ["inbox", "mail"], ["inbox", "mail"], []),
+    ],
+)
+def test_preferences_show_the_channels_on_which_messages_arrive(hall, wang, contact, chosen, shown, without_address):
+    with hall.database.transaction() as session:
+        preferences.store.offer(session, ("mail", "sms", "letter"))
+        saved = preferences.save(session, wang, OLD | {"topics": {"progress": chosen}}, ZONE, contact)
+        assert preferences.get(session, wang, ZONE, contact) == saved
+    assert (saved["topics"]["progress"], saved["without_address"]) == (shown, without_address)
+
+
+@pytest.mark.parametrize(
+    ("letter", "chosen", "lacks"), [("", ["letter"], True), ("yes", ["letter"], False), ("", ["mail"], False)]
+)
+def test_who_chooses_letters_without_a_postal_address_is_told(hall, wang, letter, chosen, lacks):
+    contact = Contact("wang@example.org", "en", "Wang", letter=letter)
+    with hall.database.transaction() as session:
+        preferences.store.offer(session, ("mail", "letter"))
+        saved = preferences.save(session, wang, OLD | {"topics": {"progress": chosen}}, ZONE, contact)
+    assert saved.get("needs_postal_address", False) is lacks

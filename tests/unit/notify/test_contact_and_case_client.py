@@ -182,11 +182,13 @@ def test_an_item_that_is_gone_has_no_names(directory: Directory, api: Api) -> No
     assert directory.item_names("elderly-card") == NAME
 
 
-def test_locale_of_an_account(directory: Directory, api: Api) -> None:
-    assert directory.locale_of("a") == "zh-Hant"
-    assert directory.locale_of("gone") == "zh-Hans"
+def test_contact_of_one_account(directory: Directory, api: Api) -> None:
+    contact = directory.find_contact("a")
+    assert contact is not None
+    assert contact.locale == "zh-Hant"
+    assert directory.find_contact("gone") is None
     api.status["/api/v1/contacts"] = 503
-    assert directory.locale_of("a") == "zh-Hans"
+    assert directory.find_contact("a") is None
 
 
 def test_unreachable_addresses_are_reported_in_batches(directory: Directory, api: Api) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from datetime import date
+from typing import Any
 
 import pytest
 
@@ -467,3 +468,15 @@ def test_a_member_who_cannot_sign_in_is_sent_to_the_counter_and_not_to_a_link() 
     body = render_as(Form.SHORT, topic, "en", NAMES, BASE_URL, "").body
     assert "service hall" in body
     assert BASE_URL not in body
+
+
+@pytest.mark.parametrize("locale", LOCALES)
+def test_a_mail_names_the_office_and_the_place_of_collection_once_the_paper_is_there(locale: str) -> None:
+    def body(event: str, **facts: Any) -> str:
+        return render(replace(topic(event), case_state=CaseState("closed", **facts)), locale, NAMES, BASE_URL).body
+
+    place = {"hall": None, "name": {locale: "Market office"}, "address": None, "hours": None, "phone": "5550120"}
+    assert "Market office" in body("case.transferred", office=place["name"])
+    assert "Market office · 5550120" in body("collection.announced", collect_at=place)
+    assert "Market office" in body("case.approved", collect_at=place, delivery=("counter",))
+    assert "Market office" not in body("case.approved", collect_at=place, delivery=("download",), collection="to-send")

@@ -85,6 +85,7 @@ def test_a_template_that_an_operator_has_named_is_not_used_abroad(monkeypatch: p
         ("case.lapsed", "已有结果"),
         ("collection.announced", "可以领取"),
         ("question.asked", "需要您答复"),
+        ("reminder.step-due", "需要您答复"),
         ("case.appointment-moved", "新安排"),
         ("rating.invited", "评价"),
     ],
@@ -108,6 +109,16 @@ def test_a_missing_template_falls_back_without_a_parameter(monkeypatch: pytest.M
         (replace(decided, address="+85290000001"), Approved("3", ())),
     ):
         assert approved_for(about, some, "aliyun", "aliyun") == expected
+
+
+def test_an_account_hears_of_a_mandate_without_a_template_for_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    offered, agreed, to_stranger = (
+        replace(message("zh-Hans"), template=name) for name in ("mandate.offered", "mandate.agreed", "mandate-offer")
+    )
+    general = settings(monkeypatch, ONEHALL_SMS_NEWS_TEMPLATES="zh-Hans=1")
+    assert [template_of(about, general) for about in (offered, agreed, to_stranger)] == ["1", "1", None]
+    exact = settings(monkeypatch, ONEHALL_SMS_MANDATE_OFFER_TEMPLATES="zh-Hans=2")
+    assert [template_of(about, exact) for about in (offered, agreed, to_stranger)] == ["2", "1", "2"]
 
 
 def test_deadline_is_included_if_a_template_takes_it(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -17,7 +17,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.notify import delivery_tracking, store
 from services.notify.channels.letter import Letter
-from services.notify.contact_and_case_client import Contact
+from services.notify.contact_and_case_client import Contact, Matter
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.letters import commands as letters
@@ -51,6 +51,9 @@ class Registry(Directory):
             subject: Contact(contact.email, "en", "Wang", letter="yes" if subject in self.addresses else "")
             for subject, contact in known.items()
         }
+
+    def agents(self, matters: Collection[Matter]) -> dict[Matter, list[str]]:
+        return {}
 
     def bookings(self, ids: Collection[str]) -> dict[str, BookingNotice]:
         return {}
