@@ -74,6 +74,9 @@ UNREAD = "onehall_unread"
 """The cookie with the number of cases and messages that had unread updates when a page last asked for it
 (`gateway.web.layout.unread_badge`)."""
 UPSTREAM_SESSION = "onehall_upstream"
+SIGNING_OUT = "onehall_signing_out"
+"""The cookie that says that somebody has signed out in the app, perhaps without a network. A script sets it
+(`gateway/static/app/sign-out.js`), since scripts cannot delete the session's cookies."""
 TICKET = "onehall_ticket"
 """The id of the ticket at a clerk's counter. With it, the pages of a visit offer "Call next" without an RPC."""
 TICKET_NUMBER = "onehall_ticket_number"
@@ -230,6 +233,18 @@ class Visitor:
         """The people who ask to act for the visitor, those whom the visitor has asked, and those for whom the visitor
         may act."""
         return [each for each in self.known if each["kind"] != "helps"]
+
+    @property
+    def mandates(self) -> list[dict[str, Any]]:
+        """The visitor's newest mandates and guardianships in force, each with its principal's `account`."""
+        return [entry for entry in self.known if entry["kind"] == "acts"]
+
+    def find_mandate(self, account: str, item: str) -> dict[str, Any] | None:
+        """Return a mandate with which the visitor may apply for this person."""
+        for mandate in self.mandates:
+            if mandate.get("account") == account and mandate["item"] in (None, item) and not mandate["number"]:
+                return mandate
+        return None
 
     @property
     def wards(self) -> list[dict[str, Any]]:

@@ -41,6 +41,9 @@ class RouteIndex(BaseRoute):
         for prefix in positions:
             near = [position for count in range(len(prefix) + 1) for position in positions.get(prefix[:count], ())]
             self._by_prefix[prefix] = [self.routes[position] for position in sorted(near)]
+        opened = {route.path for route in self.routes if "GET" in (route.methods or ())}
+        self._form_paths = {route.path for route in self.routes if not route.path.startswith(_API_PREFIXES)} - opened
+        """The paths to which forms are only posted. A page with a parameter must not take such a path for a value."""
 
     def matches(self, scope: Scope) -> tuple[Match, Scope]:
         """Find the route for a request. A client may add a slash to the path that it posts to, because many do not
@@ -57,7 +60,10 @@ class RouteIndex(BaseRoute):
 
     def _matches(self, scope: Scope) -> tuple[Match, Scope]:
         other_method: tuple[Match, Scope] | None = None
-        for route in self._candidates(scope["path"]):
+        candidates = self._candidates(scope["path"])
+        if scope["method"] == "GET" and scope["path"] in self._form_paths:
+            candidates = [route for route in candidates if route.path == scope["path"]]
+        for route in candidates:
             match, found = route.matches(scope)
             if match is Match.FULL:
                 return match, found
@@ -71,6 +77,14 @@ class RouteIndex(BaseRoute):
     def methods_at(self, path: str) -> set[str]:
         """Return the HTTP methods that the routes at this path accept."""
         return {method for route in self._at(path) or self._at(path.rstrip("/")) for method in route.methods or ()}
+
+    def page_above(self, path: str) -> str:
+        """Return the path of the nearest page above this path. For the URL of a form, that is the form's page."""
+        while path := path.rpartition("/")[0]:
+            for page in (path, f"{path}/"):
+                if page not in self._form_paths and any("GET" in (route.methods or ()) for route in self._at(page)):
+                    return quote(page)
+        return "/"
 
     def spelled(self, path: str) -> str | None:
         """Return the right path of a page that somebody has typed in capitals, with a slash too many or too few, or

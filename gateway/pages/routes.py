@@ -72,6 +72,7 @@ from gateway.pages.counter import (
     account_recovery,
     application_form,
     booking_list,
+    earlier_certificates,
     guardianships,
     identity_check,
     queue,
@@ -163,7 +164,7 @@ from gateway.pages.online_forms import check as form_check
 from gateway.pages.online_forms import file_list as form_list
 from gateway.pages.online_forms import review as form_review
 from gateway.pages.platform.routes import ROUTERS as PLATFORM
-from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case
+from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case, read_answer
 from gateway.pages.records import enquiries, oversight, proofs
 from gateway.pages.report import leader_report
 from gateway.pages.results import case_result, certificates, granted_cases, licence_changes, verify
@@ -274,6 +275,7 @@ for prefix in ("", APP_CHANNEL.base):
     _add(postal_address.router, prefix + members.router.prefix)
 _add(guardianships.router, VISIT_CHANNEL.base)
 _add(counter_companies.router, VISIT_CHANNEL.base)
+_add(earlier_certificates.router, VISIT_CHANNEL.base)
 for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base):
     _add(halls.router, prefix)
     _add(preview.pictures, prefix)
@@ -363,6 +365,8 @@ _add(guide_import.router)
 _add(venue_figures.router)
 _add(venue_management.router)
 _add(published_venues.router)
+for prefix in ("", KIOSK_CHANNEL.base):
+    _add(read_answer.router, prefix)
 for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):
     _add(part.router)
 for page_router in (*CITY, *PLATFORM):

@@ -27,6 +27,7 @@ from gateway.http.cors import CorsMiddleware
 from gateway.http.head_requests import HeadRequestMiddleware, WouldChange, on_would_change
 from gateway.http.routing import MergeSlashesMiddleware, RouteIndex, with_prefix
 from gateway.pages.auth import oauth_endpoints
+from gateway.pages.auth.sign_out_cleanup import on_sign_out_pending
 from gateway.pages.routes import ROUTERS
 from gateway.rpc import Rpc
 from gateway.server import health_check
@@ -55,7 +56,7 @@ from gateway.web.error_handlers import (
 )
 from gateway.web.form_recovery import OpenedByAnother
 from gateway.web.live_updates.broker_listener import consume_forever
-from gateway.web.page import FormReplaced, MandateChanged, SignInNeeded
+from gateway.web.page import FormReplaced, MandateChanged, SignInNeeded, SignOutPending
 from gateway.web.problems import SERVICE_ERRORS
 from gateway.web.request_middleware import (
     FormRecoveryMiddleware,
@@ -130,6 +131,7 @@ def _handle_errors(app: FastAPI) -> None:
     for error in SERVICE_ERRORS:
         app.add_exception_handler(error, on_error)
     app.add_exception_handler(SignInNeeded, on_sign_in_needed)
+    app.add_exception_handler(SignOutPending, on_sign_out_pending)
     app.add_exception_handler(MandateChanged, on_mandate_changed)
     app.add_exception_handler(FormReplaced, on_form_replaced)
     app.add_exception_handler(OpenedByAnother, on_opened_by_another)

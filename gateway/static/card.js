@@ -38,7 +38,9 @@
     form.append(hidden("id_number", number));
     if (isUnsent) form.append(hidden("unsent_at", location.pathname));
     document.body.append(form);
-    form.submit();
+    // with an event, so that the page can first save what would be lost
+    if (form.requestSubmit) form.requestSubmit();
+    else form.submit();
   };
 
   const start = (event) => {

@@ -121,7 +121,7 @@
   };
 
   // The app keeps on the device what could not be sent, and says so (app/watching.js). Returns whether it does.
-  const notifyApp = (event, names) => !form.dispatchEvent(new CustomEvent(event, { detail: names, cancelable: true }));
+  const notifyApp = (event, detail) => !form.dispatchEvent(new CustomEvent(event, { detail, cancelable: true }));
 
   const send = async () => {
     const sent = [...changed];
@@ -153,6 +153,7 @@
       if (first) settle();
       status.textContent = saved.said;
       if (saved.hindered_by) showHindrances(saved);
+      if (saved.copy) notifyApp("draft-copied", saved.copy);
       notifyApp("draft-saved", sent.filter((name) => !changed.has(name)));
       for (const [name, value] of Object.entries(saved.changed)) if (!changed.has(name)) show(name, value);
       saved.conflicts.forEach(ask);

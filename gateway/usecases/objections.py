@@ -13,12 +13,13 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from chassis.domain.responses.objections import Disputable, ObjectionView
+from gateway import city
 from gateway.i18n import Catalogue
 from gateway.rpc.catalogue_cache import Items
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases, rating
 from gateway.usecases.filing_context import account_of
-from gateway.usecases.message_routing import find_department, find_front_office
+from gateway.usecases.message_routing import find_department
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, TooManyAttempts
 
@@ -34,10 +35,19 @@ class SentMessage:
 
 
 @dataclass(frozen=True, slots=True)
+class Source:
+    """Whom the applicant contacts if no message is sent."""
+
+    name: str
+    phone: str | None
+
+
+@dataclass(frozen=True, slots=True)
 class Objected:
     """The objection is stored in any case. `unsent` says why there is no `message`."""
 
     objection: ObjectionView
+    source: Source
     message: SentMessage | None = None
     unsent: Unsent | None = None
 
@@ -61,18 +71,28 @@ class Objector:
         return not self.actor.is_absent if self.is_at_counter else self.actor.speaks_for_applicant
 
     async def find_recipient(self, disputable: Disputable) -> dict[str, Any] | None:
-        evidence = disputable["evidence"]
-        if evidence["source_kind"] == "department" and evidence["source"]:
+        """Return the source, or else the front office that the operator has set. A guessed department would get a
+        person's name and number without being able to correct anything."""
+        if source := disputable["source_department"]:
             with suppress(InvalidInput):
-                return await find_department(self.items, evidence["source"])
-        return await find_front_office(self.items)
+                return await find_department(self.items, source)
+        if front_office := disputable["front_office"]:
+            return {"department": front_office, "is_front_office": True}
+        return None
+
+    def describe_source(self, disputable: Disputable) -> Source:
+        evidence = disputable["evidence"]
+        name = self.translate.pick(evidence["source_name"]) or self.translate.word("department", evidence["source"])
+        for office in city.current().open_offices:
+            if office["department"] == disputable["source_department"] and office.get("phone"):
+                return Source(name, office["phone"])
+        return Source(name, None)
 
     async def write_heading(self, disputable: Disputable) -> str:
         """Officers do not see who has written a message, so its text says whose document is meant."""
         account = await account_of(self.rpc, self.actor) or {}
         name = (account.get("company") or account).get("name")
-        evidence = disputable["evidence"]
-        source = self.translate.pick(evidence["source_name"]) or self.translate.word("department", evidence["source"])
+        source = self.describe_source(disputable).name
         lines = [
             self.translate("objection.text-about", document=self.translate.pick(disputable["name"]), source=source)
         ]
@@ -86,11 +106,12 @@ class Objector:
         calls = self.rpc.by(self.actor)
         disputed = await calls.call(cases.object_to_evidence, owner, document, list(fields), note)
         objection: ObjectionView = disputed["evidence"]["objection"]
+        source = self.describe_source(disputed)
         if not self.can_write:
-            return Objected(objection, unsent="represented")
+            return Objected(objection, source, unsent="represented")
         recipient = await self.find_recipient(disputed)
         if recipient is None:
-            return Objected(objection, unsent="no-recipient")
+            return Objected(objection, source, unsent="no-recipient")
         text = "\n".join([await self.write_heading(disputed), *self._list_lines(objection)])
         # the same objection writes one message, however often it is sent
         key = hashlib.sha256(f"{disputed['evidence']['id']}\n{text}".encode()).hexdigest()
@@ -99,8 +120,9 @@ class Objector:
         try:
             sent = await calls.call(write, message, recipient, None, key)
         except TooManyAttempts:
-            return Objected(objection, unsent="rate-limit")
-        return Objected(objection, SentMessage(sent["id"], sent["department"], sent["due_on"], text))
+            return Objected(objection, source, unsent="rate-limit")
+        # a repeated objection finds its first message, which its recipient may have passed on since
+        return Objected(objection, source, SentMessage(sent["id"], recipient["department"], sent["due_on"], text))
 
     def _list_lines(self, objection: ObjectionView) -> list[str]:
         lines = []

@@ -52,10 +52,13 @@ def in_one_line(appointment: dict[str, str], translate: Catalogue) -> str:
 
 def event_of(entry: HistoryEntry) -> str:
     """Return the name by which pages call an entry of the history. The event `case.suspended` also says that there is
-    an appointment, and whether it was moved or called off. `case.limit-moved` may be an extension."""
+    an appointment, and whether it was moved or called off. `case.limit-moved` may be an extension. A result
+    that is delivered by post has only been sent."""
     details = entry.get("details") or {}
     if details.get("moved_by") == EXTENSION:
         return "case.limit-extended"
+    if entry["event"] == "case.delivered" and details.get("way") == "post":
+        return "case.posted"
     if entry["event"] != SUSPENDED or not {"appointment", "called_off"} & details.keys():
         return str(entry["event"])
     if "appointment" not in details:

@@ -7,7 +7,8 @@ from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from chassis.domain.responses.cases import CaseView, DueView
-from chassis.domain.working_days import WORKING
+from chassis.domain.working_days import WORKING, day_of
+from chassis.util import clock
 from gateway.i18n import Catalogue
 
 
@@ -22,6 +23,13 @@ def expected_on(due: DueView) -> str | None:
     the limit may be a day off, on which nobody answers."""
     # only the views for applicants have `answer_on`
     return due.get("answer_on") or due["on"]
+
+
+def find_extended_day(due: DueView) -> str | None:
+    """Return the day that staff now work towards, if an extension came after the promised day. Once this has passed
+    too, the case is simply overdue."""
+    day = due.get("extended_to")
+    return day if day and day >= day_of(clock.now()).isoformat() else None
 
 
 def days_in_words(days: int, unit: str, translate: Catalogue) -> str:

@@ -24,7 +24,7 @@ from gateway.web import api_reference_links, form_recovery, problems
 from gateway.web.input_limits import MAX_DEPTH
 from gateway.web.kiosk_redirects import sign_in_for
 from gateway.web.layout.navigation import PLATFORM
-from gateway.web.link_owners import Principal, list_principals
+from gateway.web.link_owners import Principal, list_principals, render_outside_mandate
 from gateway.web.page import FreshSignInNeeded, Page, get_page
 from gateway.web.problems import (
     EMPTY_FORM,
@@ -39,6 +39,8 @@ from gateway.web.problems import (
 from gateway.web.redirects import came_from, local_path, page_of
 from gateway.web.state import get_state
 from onehall.contracts.errors import (
+    ONLY_RESULT,
+    OUTSIDE_MANDATE,
     VERIFIED_IDENTITY,
     InvalidInput,
     ItemNotOnline,
@@ -167,10 +169,10 @@ async def on_error(request: Request, error: Exception) -> Response:
         url = url_with_recovery(url, await form_recovery.store(request, url))
         demand = f"acr={error.args[0]}" if isinstance(error, StepUpRequired) else "fresh=true"
         return RedirectResponse(f"{channel.start}?next={quote(local_path(url), safe='')}&{demand}", 303)
+    if isinstance(error, NotFound) and len(error.args) == 4 and request.method == "GET" and wants_page(request):
+        # somebody went back in their browser after filing, or opened a joint case by its number
+        return RedirectResponse(f"{channel.base}/{_FILED[error.args[2]]}/{error.args[3]}", 303)
     if isinstance(error, NotFound) and error.args[:1] == ("draft",) and wants_page(request):
-        if request.method == "GET" and len(error.args) > 2:
-            # somebody went back in their browser after filing, or opened an old link
-            return RedirectResponse(f"{channel.base}/{_FILED[error.args[2]]}/{error.args[3]}", 303)
         page = await _page_of_visitor(request)
         if principals := await list_principals(page):
             return error_response(request, PROBLEM_OF_ERROR[NotFound], None, page, principals)
@@ -178,6 +180,8 @@ async def on_error(request: Request, error: Exception) -> Response:
         return (page or Page(request, None)).render(
             "shared/errors/draft_gone.html", status=404, others=_switch_account_url(page)
         )
+    if isinstance(error, NotFound) and error.args[2:] == (ONLY_RESULT,) and wants_page(request):
+        return RedirectResponse(f"{channel.base}/cases/{error.args[1]}/result", 303)
     if isinstance(error, ItemNotOnline) and wants_page(request) and (shown := await _withdrawn(request, error.args[0])):
         return shown
     if wants_page(request):
@@ -190,6 +194,8 @@ async def on_error(request: Request, error: Exception) -> Response:
         return Page(request, None).render("shared/errors/identity_down.html", problem.status)
     extensions = problems.extensions_of(error, catalogue_for(request))
     page = await _page_of_visitor(request) if problem in _WRONG_ACCOUNT_PROBLEMS else None
+    if page and page.acting and isinstance(error, NotPermitted) and error.args[1:2] == (OUTSIDE_MANDATE,):
+        return render_outside_mandate(page, error.args[2])
     return error_response(
         request, problem, problems.headers_of(error, problem), page, await list_principals(page), **extensions
     )
@@ -270,11 +276,21 @@ async def on_http_error(request: Request, error: Exception) -> Response:
         return RedirectResponse(url, 301, headers)
     if error.status_code == 404 and problems.is_api_request(request) and "endpoint" not in request.scope:
         return error_response(request, problem, headers, detail=api_reference_links.describe_unknown_path(request))
+    if error.status_code == 405 and request.method == "GET" and wants_page(request):
+        return _redirect_to_form(request)
     if error.status_code == 405 and (methods := get_state(request).route_index.methods_at(request.url.path)):
         # Starlette names only the methods of the first route that matches the path
         headers["Allow"] = ", ".join(sorted(methods))
     page = await _page_of_visitor(request) if problem in _WRONG_ACCOUNT_PROBLEMS else None
     return error_response(request, problem, headers, page, await list_principals(page))
+
+
+def _redirect_to_form(request: Request) -> Response:
+    """Lead from a URL that is only meant for POST requests to the page of its form. Browsers open such a URL with GET
+    from their history, and when somebody reads the response in another language."""
+    url = get_state(request).route_index.page_above(request.scope["path"])
+    query = request.scope["query_string"].decode("latin-1")
+    return RedirectResponse(f"{url}?{query}" if query else url, 303)
 
 
 def _corrected_url(request: Request) -> str | None:

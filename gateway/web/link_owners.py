@@ -9,9 +9,12 @@ from dataclasses import dataclass
 from typing import Any, Final
 from urllib.parse import quote
 
+from starlette.responses import Response
+
 from gateway.rpc.calls import InternalError
 from gateway.rpc.methods import cases, identity, rating
 from gateway.web.page import Page
+from onehall.contracts import authorization
 from onehall.contracts.errors import ServiceError
 
 _KINDS: Final = {
@@ -34,15 +37,20 @@ class Principal:
     url: str
     is_owner: bool = False
     """Whether the link is known to be theirs."""
+    is_person: bool = False
+    is_on_web: bool = False
+    """The app has no way to act for a person, so `url` is a link to the same page of the website."""
 
 
 async def list_principals(page: Page | None) -> list[Principal]:
-    """Return the link's owner if it is one of the visitor's companies, or the visitor. Otherwise return the people for
+    """Return the link's owner if the visitor may act for them, or it is the visitor. Otherwise return the people for
     whom they may act. Neither reveals that anybody else's case exists."""
     if page is None or page.visitor is None or not page.channel.is_own_device or page.request.method != "GET":
         return []
     if linked := page.linked_membership:
         return [_company(page, linked, is_owner=True)]
+    if mandate := page.linked_mandate:
+        return [_person(page, mandate)]
     section, _, rest = page.request.url.path.removeprefix(f"{page.channel.base}/").partition("/")
     key = rest.partition("/")[0]
     if section not in _KINDS or not key:
@@ -51,9 +59,52 @@ async def list_principals(page: Page | None) -> list[Principal]:
         key = key.partition("-")[0]
     if page.visitor.memberships and (found := await _list_owners(page, _KINDS[section], key)):
         return found
+    if section != "messages" and (mandate := await _find_mandate(page, _KINDS[section], key)):
+        return [_person(page, mandate)]
     if section in ("cases", "joint", "bookings") and not page.channel.base:
         return await _list_people(page, key)
     return []
+
+
+def render_outside_mandate(page: Page, item: str) -> Response:
+    """Return the page for a service that the mandate or membership in use does not cover."""
+    start = f"{page.channel.base}/items/{quote(item)}/apply"
+    if page.request.method == "GET":
+        start = page.path_and_query
+    stop = "mandates/stop" if page.acts_for_person else "companies/stop"
+    mandate = page.signed_in.find_mandate(page.actor.subject, item)
+    return page.render(
+        "shared/errors/outside_mandate.html",
+        status=403,
+        as_oneself=_url(page, stop, start),
+        ask=_url(page, stop, f"/account/mandates/ask?item={quote(item)}"),
+        covering=mandate and _url(page, f"mandates/{mandate['id']}/act", start),
+    )
+
+
+async def _find_mandate(page: Page, kind: str, key: str) -> dict[str, Any] | None:
+    principals = {mandate["id"]: to_principal(mandate) for mandate in page.signed_in.mandates}
+    if page.acting:
+        principals.pop(page.acting.mandate, None)
+    if not principals:
+        return None
+    try:
+        found = await page.call_as_oneself(cases.get_link_mandate, kind, key, principals)
+    except (ServiceError, InternalError):
+        return None
+    return next((mandate for mandate in page.signed_in.mandates if mandate["id"] == found), None)
+
+
+def to_principal(mandate: dict[str, Any]) -> authorization.Principal:
+    items = [mandate["item"]] if mandate["item"] else []
+    return authorization.Principal(account=mandate["account"], items=items, case=mandate["number"])
+
+
+def _person(page: Page, mandate: dict[str, Any]) -> Principal:
+    if page.channel.base:
+        url = page.path_and_query.removeprefix(page.channel.base)
+        return Principal(mandate["name"], url, is_owner=True, is_on_web=True)
+    return Principal(mandate["name"], _url(page, f"mandates/{mandate['id']}/act"), is_owner=True, is_person=True)
 
 
 async def _list_owners(page: Page, kind: str, key: str) -> list[Principal]:
@@ -91,5 +142,5 @@ def _company(page: Page, membership: dict[str, Any], *, is_owner: bool) -> Princ
     return Principal(membership["name"], _url(page, f"companies/{membership['id']}/act"), is_owner)
 
 
-def _url(page: Page, action: str) -> str:
-    return f"{page.channel.base}/account/{action}?next={quote(page.path_and_query, safe='')}"
+def _url(page: Page, action: str, next_url: str = "") -> str:
+    return f"{page.channel.base}/account/{action}?next={quote(next_url or page.path_and_query, safe='')}"

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.domain.responses.case_file import CaseFile
-from onehall.contracts.collection import ANSWER, COLLECTION_BY_EFFECT, OUTCOMES
+from onehall.contracts.collection import ANSWER, COLLECTION_BY_EFFECT
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 
 WORDING_FIELD: Final = "_wording"
@@ -14,8 +14,8 @@ WORDING_FIELD: Final = "_wording"
 
 
 def name_outcome(case: Mapping[str, Any]) -> str:
-    """Return the code of the word for a case's state: `answered`, `acknowledged`, its decision, or its status."""
-    return str(OUTCOMES.get(case.get("collection")) or case.get("decision") or case["status"])
+    """Return the code of the word for a case's state: its outcome, or its status while it is open."""
+    return str(case.get("outcome") or case["status"])
 
 
 def find_wording(file: CaseFile) -> str | None:

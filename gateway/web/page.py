@@ -27,6 +27,7 @@ from gateway.auth.sessions import (
     LANGUAGE_SECONDS,
     LAST_SUBMIT,
     NEW_TEXT_SIZE,
+    SIGNING_OUT,
     TEXT_SIZE,
     TEXT_SIZE_SECONDS,
     TICKET,
@@ -42,6 +43,7 @@ from gateway.i18n import CATALOGUES, LANGUAGES, UNTRANSLATED, first_supported, i
 from gateway.rpc.calls import Method, P, Result
 from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout
 from gateway.web.district import District
+from gateway.web.error_summary import with_field_names
 from gateway.web.form_recovery import OpenedByAnother, UnsentForm
 from gateway.web.lang_attributes import with_lang
 from gateway.web.language_preference import save_chosen_language
@@ -59,6 +61,7 @@ from gateway.web.templates import TEMPLATES, phone_style, style
 from gateway.web.text_size import LARGE, USUAL, is_large, requested_size, save_text_size
 from gateway.web.text_size import PARAMETER as TEXT_PARAMETER
 from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import NotFound, SessionEnded
 
 RECOVERY_PLACEHOLDER = "<!-- unsent -->"
@@ -77,6 +80,10 @@ class FormReplaced(Exception):
 
 class SignInNeeded(Exception):
     """The page needs a sign-in. The argument is the URL to which the sign-in leads back."""
+
+
+class SignOutPending(Exception):
+    """The visitor has signed out in the app, and their sessions have yet to be ended."""
 
 
 def text_in(posted: FormData, name: str) -> str:
@@ -118,6 +125,8 @@ class Page:
         self.is_unseen = False
         """Whether a confirmation is ignored, because nobody can have read its question yet. The page asks again, and
         says why."""
+        self.offline_copy: Mapping[str, object] | None = None
+        """What the app keeps on the phone of the draft that this page shows (`gateway.pages.filing.offline_copy`)."""
         self._is_of_another = False
         self.upload_results: list[dict[str, str]] = []
         """What became of each file that was uploaded with this post: whether it was accepted, or what was wrong
@@ -188,6 +197,17 @@ class Page:
         if not company or self.visitor is None or not self.channel.is_own_device or company == self.actor.subject:
             return None
         return next((member for member in self.visitor.memberships if member["company"] == company), None)
+
+    @property
+    def linked_mandate(self) -> dict[str, Any] | None:
+        """The same for a link in an agent's message, which names the person and the service."""
+        person = self.request.query_params.get("for-person")
+        if not person or self.visitor is None or not self.channel.is_own_device:
+            return None
+        item = self.request.query_params.get("for-item", "")
+        if person == self.actor.subject and may_file(self.actor, item):
+            return None
+        return self.visitor.find_mandate(person, item)
 
     @property
     def holder(self) -> Actor:
@@ -294,6 +314,7 @@ class Page:
             branding=branding,
             phone=branding.phone,
             has_app=settings.has_app,
+            offline_copy=self.offline_copy,
             phone_hours=branding.phone_hours,
             idle=idle,
             may_have_session=status >= 400 and bool(self.cookies.read(self.request, self.channel.cookie)),
@@ -302,6 +323,7 @@ class Page:
             **values,
         )
         html = form_rewriting.with_lengths(self._with_what_was_typed(html), self.translate)
+        html = with_field_names(html, self.translate)
         if not can_save(self.request.headers.get("user-agent")):
             # the browser would ignore a press, and nobody would learn why (`gateway.web.download_fallback`)
             html = html.replace(" download>", ">")
@@ -467,8 +489,8 @@ async def get_page(request: Request) -> Page:
     # the error page uses it
     request.state.page = page
     if request.method == "GET":
-        if page.linked_membership:
-            # the error page offers to switch to the company
+        if page.linked_membership or page.linked_mandate:
+            # the error page offers to switch to the company or person
             raise NotFound("page")
         page.unsent = form_recovery.sent_back(request, page.visitor.actor if page.visitor else None)
         if page.unsent is None and page.visitor is not None and page.channel is not KIOSK_CHANNEL:
@@ -487,6 +509,8 @@ async def get_polling_page(request: Request) -> Page:
 
 async def _get_page(request: Request, *, is_idle: bool = False) -> Page:
     state, channel = get_state(request), channel_for_path(request.url.path)
+    if state.cookies.read(request, SIGNING_OUT):
+        raise SignOutPending
     secret = state.cookies.read(request, channel.cookie)
     if not secret:
         return Page(request, None)

@@ -21,6 +21,7 @@ LOCAL_PATHS = (
         "/messages",
         "/pictures/",
         "/account",
+        "/agree",
         "/certificates",
         "/offers",
         "/records",

@@ -27,7 +27,8 @@ from gateway.questions.condition_text import describe_condition, label_choice
 from gateway.styles.icons_and_pictures import THEME_ICONS
 from gateway.web.appointment_text import event_of, in_one_line
 from gateway.web.components import Components, describe_control, html_attributes
-from gateway.web.dates import days_in_words, days_left_in_words, expected_on
+from gateway.web.contributor_text import describe_contributors
+from gateway.web.dates import days_in_words, days_left_in_words, expected_on, find_extended_day
 from gateway.web.erasure_text import name_place
 from gateway.web.fee_text import fee_in_words
 from gateway.web.form_recovery import SECRET_NAMES
@@ -260,6 +261,7 @@ def _environment(translate: Catalogue) -> Environment:
         "whose": whose,
         "find_item_wording": find_item_wording,
         "name_outcome": name_outcome,
+        "describe_contributors": describe_contributors,
         "event_of": event_of,
         "in_one_line": partial(in_one_line, translate=translate),
         "name_place": partial(name_place, translate=translate),
@@ -277,6 +279,7 @@ def _environment(translate: Catalogue) -> Environment:
         "expected_on": expected_on,
         "days_in_words": days_in_words,
         "days_left_in_words": days_left_in_words,
+        "find_extended_day": find_extended_day,
         "kiosk_answer_seconds": ANSWER_SECONDS,
         "kiosk_form_seconds": FORM_SECONDS,
         "secret_names": SECRET_NAMES.pattern,

@@ -17,6 +17,8 @@ from onehall.contracts.approval_warnings import (
     CANCELLED_BEFORE,
     DEAD_APPLICANT,
     DEREGISTERED,
+    DISPUTED,
+    DOCUMENT_MISSING,
     EARLIER_CASE,
     EFFECT_PROPOSED,
     EMPLOYEE,
@@ -105,12 +107,16 @@ WITH_FIELDS: Final = {
     UNUSED_ANSWER: "licence.unused-answer",
     PLACEHOLDER: "licence.placeholder",
 }
+WITH_DOCUMENT: Final = {
+    DOCUMENT_MISSING: "approval-warning.document-missing",
+    DISPUTED: "approval-warning.disputed",
+}
 _WITHOUT_FIELD: Final = {"annex": "licence-detail.annex", "holder_name": "licence-detail.holder_name"}
 
 
 def is_approval_warning(warning: str) -> bool:
     kind, _, _ = warning.partition(":")
-    return kind in _TEXTS or kind in _WITH_DAY or kind in WITH_FIELDS
+    return kind in _TEXTS or kind in _WITH_DAY or kind in WITH_FIELDS or kind in WITH_DOCUMENT
 
 
 def describe_warning(warning: str, translate: Catalogue) -> str:
@@ -119,6 +125,8 @@ def describe_warning(warning: str, translate: Catalogue) -> str:
         return translate(_WITH_DAY[kind], day=translate.day(about))
     if kind in WITH_FIELDS:
         return translate(WITH_FIELDS[kind], details=name_field(about, {}, translate))
+    if kind in WITH_DOCUMENT:
+        return translate(WITH_DOCUMENT[kind], name=about)
     if kind == ABOVE_BALANCE and about:
         return translate("balance.confirm", amount=f"{Decimal(about):,.2f}")
     if warning == OTHER_PERSON + IN_FORM:

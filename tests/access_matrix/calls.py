@@ -8,7 +8,9 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 import httpx2
+from markupsafe import escape
 
+from gateway.i18n import CATALOGUES
 from tests.access_matrix.callers import Caller
 from tests.access_matrix.objects import Objects, Parameters, unknown
 from tests.access_matrix.table import Row
@@ -46,6 +48,13 @@ class Outcome:
         return self.status in REFUSALS or bool(is_redirected)
 
     @property
+    def offers_mandate(self) -> bool:
+        """Whether the page says that a mandate of the caller covers the object, and offers to use it."""
+        texts = CATALOGUES["en"]
+        offers = (texts("mandates.link-switches", name="|").partition("|")[0], texts("mandates.on-web"))
+        return self.is_refusal and any(escape(offer) in self.content for offer in offers)
+
+    @property
     def is_allowed(self) -> bool:
         return not self.is_refusal and self.status < httpx2.codes.INTERNAL_SERVER_ERROR
 
@@ -70,6 +79,9 @@ class Attempt:
     @property
     def hides_existence(self) -> bool:
         """Whether a refusal hides the existence of the object from a caller who may not know of it."""
+        if self.caller == "stranger" and self.outcome.offers_mandate:
+            # `agent` is the same person, so they know of what their mandate covers
+            return True
         return self.for_unknown is None or self.caller in self.row.seen_by or self.outcome == self.for_unknown
 
     def __str__(self) -> str:

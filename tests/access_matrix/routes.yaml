@@ -226,6 +226,7 @@ routes:
   POST /api/v1/contacts/unreachable: {names: person, may: "", sends: {mails: [{subject: "{subject}", written_at: "2026-01-01T00:00:00Z"}]}}
   POST /api/v1/contacts/endpoints/gone: {names: person, may: "", sends: {endpoints: ["{subject}"]}}
   POST /api/v1/contacts/cases: {names: case, may: "", sends: {numbers: ["{number}"]}}
+  POST /api/v1/contacts/agents: {names: case, may: "", sends: {matters: [{account: nobody, item: elderly-card, number: "{number}"}]}}
   POST /api/v1/contacts/bookings: {names: booking, may: "", sends: {bookings: ["{booking}"]}}
   POST /api/v1/contacts/cases/letters: {names: case, may: "", sends: {numbers: ["{number}"], printer: {subject: x, department: x}}}
   POST /api/v1/contacts/cases/reached: {names: case, may: "", sends: {reached: [], pending: [], unreached: ["{number}"]}}
@@ -650,7 +651,6 @@ open:
   - GET /account/security/address/{way}
   - POST /account/security/address/{way}
   - POST /account/security/address/{way}/code
-  - GET /account/security/address/{way}/code
   - GET /operator/city/halls/{code}/lines
   - POST /operator/city/halls/{code}/lines
   - GET /operator/city/halls/{code}/lines/{letter}

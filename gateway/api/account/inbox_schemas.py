@@ -55,6 +55,18 @@ class Preferences(Body):
         max_length=10,
         description="the channels that can be chosen for topics here; ignored in requests",
     )
+    without_address: list[Code] = Field(
+        default_factory=list,
+        max_length=10,
+        description=(
+            "`mail` if the person has no email address, and `sms` if they have no phone number. `topics` then shows the"
+            " channel that is used instead; ignored in requests"
+        ),
+    )
+    needs_postal_address: bool = Field(
+        default=False,
+        description="the person has chosen `letter`, but their account has no postal address; ignored in requests",
+    )
 
 
 class InboxEntry(BaseModel):

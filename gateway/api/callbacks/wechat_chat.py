@@ -32,6 +32,7 @@ from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases
 from gateway.usecases.rating_by_reply import NOT_INVITED, RATED, RATED_BEFORE, Reply, rate
 from gateway.web.dates import expected_on
+from gateway.web.outcome_words import name_outcome
 from gateway.web.state import get_state
 from onehall.contracts import typed
 from onehall.contracts.errors import NotFound, ServiceError, TooManyAttempts
@@ -53,6 +54,11 @@ _OUTCOMES: Final = {
 """The keys of our answers in the chat after somebody has sent a digit to rate a case."""
 _MAX_TIMESTAMP_DIGITS = 10
 """The maximum number of digits that a Unix time in WeChat's data may have. A longer number is ignored."""
+
+_WITHOUT_DOCTYPE = re.compile(r"\s*(?:<\?xml [^<>]*\?>\s*)?<xml>")
+"""Entities could make a text grow without end (XML bomb). They can only be declared before the root element."""
+_FORBIDDEN_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
+"""WeChat passes these characters on as people have pasted them."""
 
 _PART = f"[{ALPHABET}]"
 _NUMBER = re.compile(r"(?<!\d)\d{15,18}(?!\d)")
@@ -187,14 +193,18 @@ def _require_signed(request: Request, signature: str, timestamp: str, nonce: str
 
 
 def _read(body: bytes) -> dict[str, str]:
-    """Return the elements of the XML message that WeChat has posted. Messages with entities are refused: entities could
-    make the text grow without end (XML bomb), and WeChat sends none."""
-    if len(body) > MAX_BYTES or b"<!DOCTYPE" in body or b"<!ENTITY" in body:
+    """Return the elements of the XML message that WeChat has posted, cleaned like typed text on the pages."""
+    document = body.decode(errors="replace")
+    if len(body) > MAX_BYTES or not _WITHOUT_DOCTYPE.match(document):
         raise HTTPException(400)
+    # The characters are dropped only after parsing. Otherwise their neighbours could join to `]]>`, end the text, and
+    # add elements such as another sender.
+    document = _FORBIDDEN_IN_XML.sub("\N{ZERO WIDTH SPACE}", document)
     try:
-        return {part.tag: part.text or "" for part in ElementTree.fromstring(body)}  # noqa: S314 checked above
+        root = ElementTree.fromstring(document)  # noqa: S314 checked above
     except ElementTree.ParseError as error:
         raise HTTPException(400) from error
+    return {part.tag: typed.text(part.text or "") for part in root}
 
 
 async def _answer(answers: Answers, text: str) -> str:
@@ -233,10 +243,7 @@ async def _find_progress(rpc: Rpc, translate: Catalogue, number: str, code: str)
 def _progress_text(case: Mapping[str, Any], translate: Catalogue) -> str:
     lines = [
         f"{translate.pick(case['item_name'])} {case['number']}",
-        (
-            f"{translate.word('status', case['decision'] or case['status'])}。"
-            f"{translate('progress.awaited-' + case['awaited'])}"
-        ),
+        (f"{translate.word('status', name_outcome(case))}。{translate('progress.awaited-' + case['awaited'])}"),
     ]
     if any(task["kind"] == QUESTION for task in case["tasks"]):
         lines.append(translate("progress.question-open"))

@@ -8,9 +8,9 @@ from typing import Annotated, Any, Final, Literal
 from pydantic import BaseModel, Field
 
 from chassis.domain.filing_options import FilingOptions
-from chassis.domain.responses import LanguageText, tasks
+from chassis.domain.responses import LanguageText, offices, result_paper, tasks
 from chassis.domain.responses import cases as responses
-from chassis.domain.responses.cases import CaseStatus, Decision
+from chassis.domain.responses.cases import CaseStatus, Decision, Outcome
 from chassis.domain.withholding import Withholding
 from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom, dump_for_whom
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
@@ -22,7 +22,7 @@ from onehall.contracts import identity_verification
 from onehall.contracts.case_actions import NEED_NOTE
 
 TASKS: Final = "what the applicant has to do, the most urgent first"
-UNPUBLISHED_IN_HISTORY: Final = {"agent", "is_undone", "office"}
+UNPUBLISHED_IN_HISTORY: Final = {"agent", "is_undone", "office", "giver"}
 
 
 class CaseFiling(Body):
@@ -287,6 +287,7 @@ class Repeat(BaseModel):
     item_name: LanguageText | None
     status: CaseStatus | None
     decision: Decision | None
+    outcome: Outcome | None = None
     was_approved: bool | None = Field(default=None, description="whether it was ever approved, also before a reopening")
     submitted_at: datetime | None
     valid_until: date | None
@@ -351,6 +352,24 @@ class FiledBy(BaseModel): ...
 class Party(BaseModel): ...
 
 
+@describes(offices.Office)
+class CaseOffice(BaseModel):
+    """A department in one region."""
+
+
+@describes(offices.CaseOffices)
+class CaseOffices(BaseModel): ...
+
+
+@describes(result_paper.CollectionPlace)
+class CollectionPlace(BaseModel):
+    """A hall, or the deciding office if it has none. What the city's directory lacks is null."""
+
+
+@describes(result_paper.ResultPaper)
+class ResultPaper(BaseModel): ...
+
+
 _UNPUBLISHED_IN_CASE: Final = {
     "progress_link",
     "result",
@@ -361,6 +380,7 @@ _UNPUBLISHED_IN_CASE: Final = {
     "has_new_correction",
     "licence_ends_on",
     "referral_reasons",
+    "helping_office",
     "township",
 }
 

@@ -36,7 +36,9 @@ class NewForWhom(Body):
         " without an ID number, or an employee where the form asks for the handler",
     )
     account: NewNamedAccount | None = Field(
-        default=None, description="only for a service that may pay, and whose form asks for no account"
+        default=None,
+        description="only for a service that may pay, and whose form asks for no account. The benefits of the"
+        " ready-made forms require it",
     )
 
 

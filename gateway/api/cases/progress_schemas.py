@@ -8,7 +8,8 @@ from typing import Literal
 from pydantic import BaseModel, Field
 
 from chassis.domain.responses import LanguageText
-from gateway.api.cases.case_schemas import TASKS, Due, Task
+from chassis.domain.responses.cases import Outcome
+from gateway.api.cases.case_schemas import TASKS, Due, ResultPaper, Task
 
 
 class ProgressEntry(BaseModel):
@@ -24,7 +25,9 @@ class Progress(BaseModel):
     department_name: LanguageText = Field(description="the name of who is competent. Empty if only the code is known")
     status: str
     decision: str | None
+    outcome: Outcome | None = Field(default=None, description="as in a case")
     collection: str | None = Field(default=None, description="whether there is a paper to collect, as in a case")
+    result_paper: ResultPaper | None = Field(default=None, description="where the paper of an approval is")
     submitted_at: datetime
     updated_at: datetime
     due: Due
@@ -35,4 +38,5 @@ class Progress(BaseModel):
     awaited: Literal["applicant", "department", "nobody"] = Field(description="who has to act next")
     tasks: list[Task] | None = Field(default=None, description=TASKS)
     missing: list[LanguageText] = Field(description="documents and fields that the applicant must add")
+    lacks_documents: bool = Field(default=False, description="whether a submitted case lacks required documents")
     history: list[ProgressEntry]

@@ -31,13 +31,19 @@ class NewObjection(Body):
 
 class ObjectionMessage(BaseModel):
     id: str
-    department: str = Field(description="the source, or else the front office")
+    department: str = Field(description="the source, or else the front office that the operator has set")
     due_on: date | None
     text: str = Field(description="all that was sent")
 
 
+class ObjectionSource(BaseModel):
+    name: str
+    phone: str | None
+
+
 class SavedObjection(BaseModel):
     objection: Objection
+    source: ObjectionSource = Field(description="whom the applicant can contact if no message was sent")
     message: ObjectionMessage | None
     unsent: Unsent | None = Field(description="why no message was sent. After `rate-limit`, repeat the request later")
 

@@ -41,6 +41,16 @@ class BookingsQuestion(Body):
     bookings: list[Code] = Field(min_length=1, max_length=100, description="the ids of the bookings")
 
 
+class Matter(Body):
+    account: Code
+    item: Code
+    number: Code | None = Field(None, description="the number of the case or joint case, if there is one")
+
+
+class AgentsQuestion(Body):
+    matters: list[Matter] = Field(min_length=1, max_length=100)
+
+
 class CaseLettersQuestion(Body):
     numbers: list[Code] = Field(min_length=1, max_length=100)
     printer: Printer

@@ -10,11 +10,13 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import ContactsActor, Services
 from gateway.api.internal.contact_schemas import (
+    AgentsQuestion,
     BookingsQuestion,
     CaseLettersQuestion,
     ContactsQuestion,
     GoneEndpoints,
     LettersQuestion,
+    Matter,
     PhoneReply,
     ReachedReport,
     StaffQuestion,
@@ -25,7 +27,7 @@ from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.rpc.methods import cases, identity, rating
 from gateway.usecases.rating_by_reply import Reply, rate_or_answer
-from onehall.contracts.authorization import Target, is_represented_by
+from onehall.contracts.authorization import Principal, Target, is_represented_by
 from onehall.contracts.city import Unstaffed
 
 router = make_router("contacts")
@@ -82,6 +84,26 @@ async def list_booking_notices(services: Services, actor: ContactsActor, questio
             if not is_represented_by(principals.get(notice["agent"] or "", ()), Target(**sources[booking]["target"])):
                 notice["agent"] = None
     return JSONResponse(notices)
+
+
+@router.post("/contacts/agents", response_model=list[list[str]])
+async def list_agents(services: Services, actor: ContactsActor, question: AgentsQuestion) -> Response:
+    """Get the accounts of those who may act for a person now, in order to notify them, too. The response has one list
+    for each matter: the guardians, and the agents whose mandate covers it."""
+    accounts = sorted({matter.account for matter in question.matters})
+    mandates = await services.by(actor).call(identity.get_agents, accounts)
+    filed = {}
+    if mandates:
+        numbers = [matter.number for matter in question.matters if matter.number]
+        filed = await services.by(actor).call(cases.get_mandate_targets, numbers)
+    return JSONResponse([_select_agents(matter, mandates, filed) for matter in question.matters])
+
+
+def _select_agents(matter: Matter, mandates: dict[str, list[Principal]], filed: dict[str, dict[str, Any]]) -> list[str]:
+    target = Target(matter.account, matter.item)
+    if matter.number in filed and filed[matter.number]["applicant"] == matter.account:
+        target = Target(**filed[matter.number])
+    return sorted(agent for agent, principals in mandates.items() if is_represented_by(principals, target))
 
 
 @router.post("/contacts/cases/letters", response_model=dict[str, str])

@@ -36,8 +36,9 @@ async def answer_claims(services: Services, actor: CodesActor, question: CodesQu
 
 @router.post("/codes/announced", response_model=dict[str, dict[str, Any]])
 async def get_announced(services: Services, actor: CodesActor, question: CodesQuestion) -> Response:
-    """Get the phone numbers of people who have to be notified that somebody has sent them a request, for example to act
-    for them. Send each of them a message about it. It contains no code.
+    """Get the addresses of people who have to be notified that somebody asks them for a mandate (the `purpose` is
+    `mandate-request`), offers them one (`mandate-offer`), or that their account is closed (`account-closed`). The
+    message about it contains no code.
 
     Like for `/codes`, the body has the ids of the challenges.
     """

@@ -9,7 +9,7 @@ from pydantic import BaseModel, Field
 
 from chassis.domain.filing_options import FilingOptions
 from chassis.domain.responses import LanguageText
-from chassis.domain.responses.cases import CaseStatus, Decision
+from chassis.domain.responses.cases import CaseStatus, Decision, Outcome
 from gateway.api.cases.case_schemas import TASKS, Due, HistoryEntry, Task, UnusedConsent
 from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom, dump_for_whom
 from gateway.api.documents.document_schemas import Documents
@@ -70,6 +70,7 @@ class _Part(BaseModel):
         description="the decision or the status of its case. Without a case: `waiting` for other parts, `not_begun`"
         " because of another part, or `withdrawn`"
     )
+    outcome: Outcome | None = Field(description="the `outcome` of its case, which says whether an approval counts")
     number: str | None = Field(description="the number of its case, once the part has begun")
     department: str | None
 
@@ -90,6 +91,9 @@ class _Joint(BaseModel):
     channel: str
     submitted_at: datetime
     is_open: bool
+    outcome: Literal["approved", "partly_approved", "not_approved", "withdrawn"] | None = Field(
+        description="null while it is open. Withdrawn parts do not count, and a revoked one is not approved"
+    )
 
 
 class Joint(_Joint):

@@ -55,6 +55,9 @@ class RatingFigures(BaseModel):
     bounds: dict[str, str] = Field(
         description="share -> `at_least` or `at_most`, if only a limit of its value can be shown"
     )
+    upper_bounds: dict[str, float] = Field(
+        description="share -> the end of its range, if it is published as a range. `bounds` then has `at_least`"
+    )
 
 
 class PlaceFigures(RatingFigures):

@@ -9,6 +9,7 @@ from pydantic import BaseModel, Field
 
 from chassis.domain import remedies
 from chassis.domain.responses import LanguageText, licences
+from gateway.api.cases.case_schemas import CollectionPlace
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.item_schemas import HallContact
 from gateway.api.records.record_schemas import VerifiedProof
@@ -123,6 +124,7 @@ class ToFetch(BaseModel):
     item_name: LanguageText
     named: str | None = Field(default=None, description="whom the result is about, such as one of several children")
     halls: list[HallContact] = Field(description="where and when the holder can collect it")
+    place: CollectionPlace = Field(description="the first of the `halls`, or the office if it has none")
 
 
 class CertificateList(BaseModel):

@@ -80,6 +80,7 @@ requests:
   list_postal_addresses: {subjects: [*account], printer: &printer {subject: *account, department: civil-affairs}}
   remove_gone_endpoints: {endpoints: [&id 3b0b7a52-8d7c-4c8e-9a0e-5d1f2c6b7a90]}
   list_standing: {numbers: [*number]}
+  list_agents: {matters: [{account: *id, item: elderly-card}]}
   list_booking_notices: {bookings: [*id]}
   list_addresses_of_cases: {numbers: [*number], printer: *printer}
   report_reached: {reached: [*number], unreached: [], pending: []}

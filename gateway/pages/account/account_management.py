@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from types import MappingProxyType
@@ -13,6 +13,7 @@ from urllib.parse import quote
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.cases import HeldCertificate
 from gateway.auth.channels import channel_for_path
 from gateway.auth.sessions import SESSION
 from gateway.http.lazy_routes import Router
@@ -183,11 +184,11 @@ async def _closing(page: Page, error: str = "") -> Response:
     memberships = page.signed_in.memberships
     try:
         own = await company_todos.call_with(
-            memberships, lambda **more: page.call_as_oneself(cases.list_by_state, **more)
+            memberships, lambda **more: page.call_as_oneself(cases.list_by_state, with_certificates=True, **more)
         )
     except ServiceUnavailable:
         # people can close their account even if a service is down
-        return await _closing_page(page, error, None, company_todos.CompanyTodos())
+        return await _closing_page(page, error, None, None, company_todos.CompanyTodos())
     waiting = todo_links.with_urls(own["waiting"], "")
     numbers = {each.get("number") for each in waiting}
     under_way = [
@@ -196,17 +197,22 @@ async def _closing(page: Page, error: str = "") -> Response:
         if each["number"] not in numbers
     ]
     of_companies = company_todos.describe(memberships, own.get("companies"), "")
-    return await _closing_page(page, error, waiting + under_way, of_companies)
+    return await _closing_page(page, error, waiting + under_way, own.get("certificates", []), of_companies)
 
 
 async def _closing_page(
-    page: Page, error: str, open_items: list[dict[str, Any]] | None, of_companies: company_todos.CompanyTodos
+    page: Page,
+    error: str,
+    open_items: list[dict[str, Any]] | None,
+    certificates: Sequence[HeldCertificate] | None,
+    of_companies: company_todos.CompanyTodos,
 ) -> Response:
     return page.render(
         "account/close_account.html",
         status=422 if error else 200,
         fault=error,
         open_items=open_items,
+        certificates=certificates,
         of_companies=of_companies,
         is_staff=bool(page.signed_in.actor.roles),
         has_password=await _has_password(page),

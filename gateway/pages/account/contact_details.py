@@ -89,11 +89,3 @@ async def finish(page: ThisPage, way: str, next: Next = None) -> Response:  # no
     except InvalidInput as invalid:
         return _code_page(page, way, next, challenge, describe_error(invalid.faults[0], page.translate))
     return RedirectResponse(f"{HERE}?done=1" if local_path(next) == "/" else url_after_sign_in(next), 303)
-
-
-@router.get("/{way}/code")
-async def return_to_address(way: str, next: Next = None) -> Response:  # noqa: A002
-    """Redirect to the form. This URL is only meant for POST requests. Browsers also open it with GET if somebody
-    reloads the response to a POST."""
-    _require_known(way)
-    return RedirectResponse(_form_url(way, next), 303)

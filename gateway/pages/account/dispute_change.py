@@ -3,6 +3,11 @@ inbox. Opening the page changes nothing; only its button does."""
 
 from __future__ import annotations
 
+import math
+from enum import StrEnum
+from typing import Any
+from urllib.parse import urlencode
+
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
@@ -14,6 +19,15 @@ from onehall.contracts.errors import NotFound, TooManyAttempts
 router = Router()
 
 MAX_CODE = 100
+
+
+class Outcome(StrEnum):
+    """What the answer "this was not me" does."""
+
+    NOTHING = "nothing"
+    NEEDS_CARD = "needs-card"
+    STOPPED = "stopped"
+    LOCKED = "locked"
 
 
 @router.get("/not-me")
@@ -31,6 +45,31 @@ async def submit_code(page: ThisPage) -> Response:
     return await _confirmation(page, text_in(await page.form(), "code")[:MAX_CODE])
 
 
+@router.get("/not-me/done")
+async def show_done(page: ThisPage, outcome: Outcome | None = None, way_back: str = "", hours: int = 0) -> Response:
+    """Say what the answer has done. Its code works only once, so the URL has what the page says."""
+    if outcome is None:
+        return RedirectResponse("/not-me", 303)
+    return page.render("account/dispute_change_done.html", result=outcome, way_back=way_back, hours=hours)
+
+
+def _redirect_to_done(notice: dict[str, Any]) -> Response:
+    query = {"outcome": _outcome_of(notice), "way_back": notice["way_back"], "hours": _hours_of(notice)}
+    return RedirectResponse(f"/not-me/done?{urlencode(query)}", 303)
+
+
+def _outcome_of(notice: dict[str, Any]) -> Outcome:
+    if notice["is_by_card"]:
+        return Outcome.NOTHING
+    if notice["needs_card"]:
+        return Outcome.NEEDS_CARD
+    return Outcome.STOPPED if notice["stops_only"] else Outcome.LOCKED
+
+
+def _hours_of(notice: dict[str, Any]) -> int:
+    return math.ceil(int(notice["wait_seconds"]) / 3_600)
+
+
 @router.get("/not-me/{code}")
 async def open_link(page: ThisPage, code: str) -> Response:
     return await _confirmation(page, code[:MAX_CODE])
@@ -41,7 +80,14 @@ async def _confirmation(page: Page, code: str) -> Response:
         notice = await page.rpc.call(identity.get_security_notice, code)
     except (NotFound, TooManyAttempts) as error:
         return _refused(page, error)
-    return page.render("account/dispute_change.html", notice=notice, action="/not-me/confirm", code=code)
+    return _render_question(page, notice, "/not-me/confirm", code)
+
+
+def _render_question(page: Page, notice: dict[str, Any], action: str, code: str = "") -> Response:
+    typed = {"code": code} if page.request.method == "POST" else None
+    return page.render(
+        "account/dispute_change.html", posted=typed, notice=notice, hours=_hours_of(notice), action=action, code=code
+    )
 
 
 @router.post("/not-me/confirm")
@@ -51,14 +97,7 @@ async def refuse(page: ThisPage) -> Response:
         notice = await page.rpc.call(identity.refuse_change, code)
     except (NotFound, TooManyAttempts) as error:
         return _refused(page, error)
-    return page.render("account/dispute_change_done.html", notice=notice)
-
-
-@router.get("/not-me/confirm")
-async def return_to_entry() -> Response:
-    """Redirect to the page on which the code is entered. This URL is only meant for POST requests. Browsers also open
-    it with GET if somebody reloads the response to a POST, or reads that page in another language."""
-    return RedirectResponse("/not-me", 303)
+    return _redirect_to_done(notice)
 
 
 def _refused(page: Page, error: Exception) -> Response:
@@ -71,16 +110,11 @@ def _refused(page: Page, error: Exception) -> Response:
 @router.get("/account/security/not-me/{notice:code}")
 async def show_own(page: ThisPage, notice: str) -> Response:
     shown = await Owner(page, page.request.url.path).call(identity.get_own_security_notice, notice)
-    return page.render(
-        "account/dispute_change.html", notice=shown, action=f"/account/security/not-me/{notice}", code=""
-    )
+    return _render_question(page, shown, f"/account/security/not-me/{notice}")
 
 
 @router.post("/account/security/not-me/{notice:code}")
 async def refuse_own(page: ThisPage, notice: str) -> Response:
     refused = await Owner(page, page.request.url.path).call(identity.refuse_own_change, notice)
     page.state.web_sessions.forget(page.signed_in.secret)
-    if not refused["stops_only"]:
-        # the person is now signed out in this browser, too
-        page.visitor = None
-    return page.render("account/dispute_change_done.html", notice=refused)
+    return _redirect_to_done(refused)

@@ -37,6 +37,8 @@ ARRIVAL, GONE = "onehall_arrival", "onehall_gone"
 there. Each `state` has a cookie of its own, so that several tabs can sign in at once."""
 
 GONE_SECONDS = 3_600
+RETURNED_SECONDS = 300
+"""How long a browser remembers where a callback has led, because WeChat may open a callback twice."""
 ARRIVED = "/login/arrived"
 _MAX_CALLBACK_PARAMS, _MAX_CALLBACK_PARAM_LENGTH = 20, 4_000
 
@@ -130,6 +132,9 @@ async def come_back(page: ThisPage, name: Name) -> Response:
     params = {key: value[:_MAX_CALLBACK_PARAM_LENGTH] for key, value in page.request.query_params.items()}
     params = dict(list(params.items())[:_MAX_CALLBACK_PARAMS])
     cookie, begun = _begun(page, name, params)
+    if "led_to" in begun:
+        # this signs nobody in: the browser has the cookies of the first response
+        return RedirectResponse(begun["led_to"], 303)
     target = begun["next"]
     how = {"locale": begun["locale"], "is_fresh": begun["fresh"], "is_known": cookie is not None, "look": begun["look"]}
     result = await page.state.upstreams.ask("come_back", name, params, **how)
@@ -144,13 +149,25 @@ async def come_back(page: ThisPage, name: Name) -> Response:
         # another browser was sent there, or this one has forgotten it. The person has signed in there, so a second
         # attempt needs no input
         return await _leave(page, begun | {"is_asked": True}, name)
+    elif result["outcome"] == "again" and cookie is not None and "is_repeated" not in begun:
+        # the browser has dropped the first response, whose request has used up the code
+        response = await _leave(page, begun | {"is_repeated": True}, name)
     elif result["outcome"] == "again":
         response = RedirectResponse(url_after_sign_in(target), 303)
     else:
         response = _back_to_sign_in(page, target, name, result["outcome"])
     if cookie is not None:
-        page.cookies.delete(response, cookie)
+        _remember_return(page, response, cookie, name)
     return response
+
+
+def _remember_return(page: Page, response: Response, cookie: str, name: str) -> None:
+    """Replace the state of the sign-in in its cookie with the URL to which the callback leads."""
+    if "location" not in response.headers:
+        page.cookies.delete(response, cookie)
+        return
+    returned = page.state.ciphers.sign_in.close({"name": name, "led_to": response.headers["location"]})
+    page.cookies.set(response, cookie, returned, RETURNED_SECONDS)
 
 
 def _show_trial(page: Page, name: str, result: dict[str, Any]) -> Response:

@@ -29,7 +29,9 @@ async def show_inbox(page: ThisPage, cursor: Annotated[str | None, Query(max_len
     inbox = await page.call(notify.open_inbox, PAGE_SIZE, cursor, dict(seen))
     page.unread = inbox["unread"]
     answers, named = await asyncio.gather(_answers(page, inbox["items"]), _named(page, inbox["items"]))
-    inbox = inbox | {"items": [_with_headline(thread) for thread in inbox["items"]]}
+    principals = {mandate["account"]: mandate["name"] for mandate in page.signed_in.mandates}
+    threads = [thread | {"principal": principals.get(thread.get("on_behalf_of"))} for thread in inbox["items"]]
+    inbox = inbox | {"items": [_with_headline(thread) for thread in threads]}
     offers_notices = are_offered(page)
     return page.render("account/inbox.html", inbox=inbox, answers=answers, named=named, offers_notices=offers_notices)
 

@@ -21,13 +21,14 @@ from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from gateway.web.redirects import local_path
-from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
 
 router = Router(prefix="/account/mandates")
 
 PAGE = "/account/mandates"
 CASES_SHOWN = 100
 DEFAULT_DURATION, MAX_DURATION = timedelta(days=30), timedelta(days=365)
+_AGENTS_PAGES = ("/cases", "/joint/", "/bookings/", "/drafts/", "/items/", "/documents/")
 FIELDS = {"/agent": "agent", "/item": "about", "/number": "about", "/until": "until"}
 
 
@@ -68,6 +69,8 @@ async def grant_mandate(page: ThisPage) -> Response:
             for field_error in error.faults
         }
         return await _form(page, filled, errors, 422)
+    except TooManyAttempts:
+        return await _form(page, filled, {"agent": page.translate("family.too-many")}, 429)
     return RedirectResponse(f"{PAGE}?told=granted", 303)
 
 
@@ -90,7 +93,7 @@ async def _form(page: Page, filled: dict[str, str], errors: dict[str, str], stat
 
 @router.post("/stop")
 async def stop_acting(page: ThisPage) -> Response:
-    response = RedirectResponse(PAGE, 303)
+    response = RedirectResponse(local_path(page.request.query_params.get("next") or PAGE), 303)
     page.cookies.delete(response, ACTING)
     return response
 
@@ -98,6 +101,8 @@ async def stop_acting(page: ThisPage) -> Response:
 @router.post("/{mandate:code}/accept")
 async def accept_mandate(page: ThisPage, mandate: str) -> Response:
     await page.call(identity.accept_mandate, mandate)
+    # the home page would show the offer for another half minute
+    page.state.web_sessions.forget(page.signed_in.secret)
     return RedirectResponse(PAGE, 303)
 
 
@@ -124,6 +129,7 @@ async def ask_before_ending(page: ThisPage, mandate: str) -> Response:
 @router.post("/{mandate:code}/end")
 async def end_mandate(page: ThisPage, mandate: str) -> Response:
     await page.call(identity.end_mandate, mandate)
+    page.state.web_sessions.forget(page.signed_in.secret)
     return RedirectResponse(f"{PAGE}?told=ended", 303)
 
 
@@ -138,7 +144,7 @@ async def begin_acting(page: ThisPage, mandate: str) -> Response:
         return RedirectResponse(f"{PAGE}?told=over", 303)
     where = f"/cases/{acting.number}" if acting.number else f"/items/{acting.item}" if acting.item else "/cases"
     next_url = local_path(page.request.query_params.get("next"))
-    response = RedirectResponse(next_url if next_url.startswith(("/cases/", "/joint/", "/bookings/")) else where, 303)
+    response = RedirectResponse(next_url if next_url.startswith(_AGENTS_PAGES) else where, 303)
     page.cookies.set(response, ACTING, mandate)
     page.cookies.delete(response, CHOSE_COMPANY)
     return response

@@ -100,6 +100,7 @@ def _page(page: Page, preferences: dict[str, Any], errors: dict[str, str] | None
         for topic in TOPICS
         if topic != WORK or page.signed_in.actor.works_on_cases or page.signed_in.actor.is_operator
     }
+    without_address = preferences["without_address"]
     zone = preferences["time_zone"]
     zones = ZONES if zone in ZONES else (*ZONES, zone)
     return page.render(
@@ -107,7 +108,8 @@ def _page(page: Page, preferences: dict[str, Any], errors: dict[str, str] | None
         422 if errors else 200,
         preferences=preferences,
         topics=used,
-        offered=preferences["offered"],
+        offered=[channel for channel in preferences["offered"] if channel not in without_address],
+        without_address=without_address,
         by_letter=BY_LETTER,
         zones=[(name, page.translate.city_name(name)) for name in zones],
         zone=zone,

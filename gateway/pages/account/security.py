@@ -14,8 +14,8 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import CEREMONY, SESSION
-from gateway.branding.authenticator_labels import named_totp_offer
 from gateway.http.lazy_routes import Router
+from gateway.pages.auth.authenticator_set_up import forget_offer, read_offer, render_offer
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response
 from gateway.rpc.calls import P, Result
 from gateway.rpc.methods import identity
@@ -118,28 +118,20 @@ async def show_app(page: ThisPage) -> Response:
     return await _app_page(page)
 
 
-async def _app_page(page: Page, error: str | None = None) -> Response:
-    offer = await Owner(page, f"{HERE}/app").call(identity.begin_totp)
-    status = 422 if error else 200
-    return page.render(
-        "shared/auth/set_up_app.html",
-        status,
-        offer=named_totp_offer(offer, page.translate),
-        action=f"{HERE}/app",
-        fault=error,
-        at=None,
-        is_required=False,
-    )
+async def _app_page(page: Page, sealed: str = "", error: str | None = None) -> Response:
+    offer = await Owner(page, f"{HERE}/app").call(identity.begin_totp, read_offer(page, sealed))
+    return render_offer(page, offer, sealed, error, action=f"{HERE}/app", at=None, is_required=False)
 
 
 @router.post("/app")
 async def set_up_app(page: ThisPage) -> Response:
     posted = await page.form()
+    sealed = _field(posted, "sealed")
     try:
-        codes = await Owner(page).call(identity.finish_totp, _field(posted, "sealed"), _field(posted, "code"))
+        codes = await Owner(page, f"{HERE}/app").call(identity.finish_totp, sealed, _field(posted, "code"))
     except InvalidInput as invalid:
-        return await _app_page(page, describe_error(invalid.faults[0], page.translate))
-    return _codes_page(page, codes)
+        return await _app_page(page, sealed, describe_error(invalid.faults[0], page.translate))
+    return forget_offer(page, _codes_page(page, codes))
 
 
 @router.post("/code")

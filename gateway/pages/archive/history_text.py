@@ -11,6 +11,7 @@ from chassis.domain.responses.cases import HistoryEntry
 from gateway.pages.archive.wording import Wording, join_lines
 from gateway.pages.cases.action_forms import checks_in_words
 from gateway.web.appointment_text import event_of, in_one_line
+from gateway.web.contributor_text import describe_contributors
 from gateway.web.erasure_text import name_place
 from onehall.contracts.correction_reasons import WORDS
 
@@ -20,10 +21,10 @@ _FLAGS: Final = {
     "company": "approval-warning.company-confirmed",
     "unknown_limit": "approval-warning.limit-confirmed",
     "on_paper": "step.on-paper",
+    "with_papers": "transfer.with-papers",
     "taken_back": "step.taken-back",
 }
 _REASONS: Final = {"case.suspended": "pause", "case.result-revoked": "revocation"}
-_HANDOVERS: Final = ("case.delegated", "case.handed-back", "case.transferred")
 
 
 def describe_entry(words: Wording, entry: Entry) -> str:
@@ -38,6 +39,7 @@ def describe_entry(words: Wording, entry: Entry) -> str:
     return join_lines(
         " · ".join([_describe_event(words, entry), *who]),
         entry["note"] and words.pair(t("archive.note"), entry["note"]),
+        *describe_contributors(entry["details"], t),
         *_describe_documents(words, entry),
         *_describe_details(words, entry),
         *(t(key) for name, key in _FLAGS.items() if entry["details"].get(name)),
@@ -93,8 +95,8 @@ def _describe_details(words: Wording, entry: Entry) -> Iterator[str]:
     details = entry["details"]
     if entry["event"] in _REASONS and details.get("reason"):
         yield t.word(_REASONS[entry["event"]], details["reason"])
-    if entry["event"] in _HANDOVERS:
-        yield " → ".join(t.word("department", details[side]) for side in ("giver", "taker") if side in details)
+    if "giver_name" in details:
+        yield f"{t.pick(details['giver_name'])} → {t.pick(details['taker_name'])}"
     if day := details.get("until") or details.get("due_on"):
         yield words.pair(t("archive.deadline"), t.day(day))
     if details.get("statutory_due_on"):

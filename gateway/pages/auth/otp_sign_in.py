@@ -67,13 +67,6 @@ async def prove(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     return response
 
 
-@router.get("/check")
-async def return_to_code(next: Next = None) -> Response:  # noqa: A002
-    """Redirect to the form. This URL is only meant for POST requests. Browsers also open it with GET if somebody
-    reloads the response to a POST, or reads that page in another language."""
-    return RedirectResponse(with_next("/login/code", next), 303)
-
-
 def _challenge(page: Page, next_url: str | None) -> str:
     """Return the id of the sign-in that waits for a code (its challenge). Each page to which a sign-in leads has a
     cookie of its own, so that several browser tabs can sign in at once."""

@@ -10,8 +10,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from contextlib import suppress
 from typing import Any
-from urllib.parse import quote, unquote
+from urllib.parse import quote, unquote, urlencode
 
+from pydantic import AwareDatetime
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
@@ -33,6 +34,7 @@ invitations = Router(prefix="/join")
 RECOVERY, RECOVERY_SECONDS = "onehall_recovery", 1_800
 ONWARD = "onehall_recovery_onward"
 MAX_NAME, MAX_CODE, MAX_PASSWORD = 300, 100, 1_000
+MIN_YEAR, MAX_YEAR = 2_000, 3_000
 MAX_ID, MAX_ENDED = 1_500, 100
 FURTHER = ("totp", "recovery", "mail", "sms")
 
@@ -134,16 +136,17 @@ async def wait(page: ThisPage) -> Response:
         return _restart()
     if waits["ready_at"] is None:
         return RedirectResponse("/recover/password", 303)
-    response = _render(page, "auth/password_reset_waiting.html", ready_at=waits["ready_at"], way=waits["way"])
+    response = RedirectResponse(f"/recover/wait?{urlencode({'until': waits['ready_at'], 'way': waits['way']})}", 303)
     page.cookies.delete(response, RECOVERY)
     return response
 
 
 @router.get("/wait")
-async def return_from_wait() -> Response:
-    """Redirect to the waiting page. This URL is only meant for POST requests. Browsers also open it with GET if
-    somebody reloads the response to a POST, or reads that page in another language."""
-    return RedirectResponse("/recover", 303)
+async def show_waiting(page: ThisPage, until: AwareDatetime | None = None, way: str = "") -> Response:
+    """Say when the waiting time ends. The attempt is over by now, so the URL has what the page says."""
+    if until is None or not MIN_YEAR <= until.year <= MAX_YEAR:
+        return RedirectResponse("/recover", 303)
+    return _render(page, "auth/password_reset_waiting.html", ready_at=until.isoformat(), way=way)
 
 
 @router.get("/password")

@@ -10,9 +10,9 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import CEREMONY, DEVICE, PENDING, SESSION, for_target
-from gateway.branding.authenticator_labels import named_totp_offer
 from gateway.http.content_security_policy import policy_for_redirect
 from gateway.http.lazy_routes import Router
+from gateway.pages.auth.authenticator_set_up import forget_offer, read_offer, render_offer
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response, has_host_name, read_pending
 from gateway.pages.auth.session_cookies import set_session
@@ -83,13 +83,13 @@ async def set_up(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
             identity.finish_required_factor, read_pending(page, next), encrypted, code, *_browser(page)
         )
     except InvalidInput as invalid:
-        return await _set_up_page(page, next, error=describe_error(invalid.faults[0], page.translate))
+        return await _set_up_page(page, next, encrypted, error=describe_error(invalid.faults[0], page.translate))
     except SessionEnded:
         return _restart(next)
     response = page.render(
         "shared/auth/recovery_codes.html", codes=session["recovery_codes"], onward=url_after_sign_in(next)
     )
-    return await _go_on(page, next, session, response)
+    return await _go_on(page, next, session, forget_offer(page, response))
 
 
 @router.post("/set-up/passkey/options")
@@ -145,21 +145,25 @@ async def _page(page: Page, next_url: str | None, by: str | None, *, error: str 
     )
 
 
-async def _set_up_page(page: Page, next_url: str | None, *, error: str | None = None, at: str = "code") -> Response:
+async def _set_up_page(
+    page: Page, next_url: str | None, sealed: str = "", *, error: str | None = None, at: str = "code"
+) -> Response:
     try:
-        offer = await page.rpc.call(identity.begin_required_factor, read_pending(page, next_url))
+        offer = await page.rpc.call(
+            identity.begin_required_factor, read_pending(page, next_url), read_offer(page, sealed)
+        )
     except SessionEnded:
         return _restart(next_url)
     target = quote(local_path(next_url), safe="")
-    return page.render(
-        "shared/auth/set_up_app.html",
-        422 if error else 200,
-        offer=named_totp_offer(offer, page.translate),
+    return render_offer(
+        page,
+        offer,
+        sealed,
+        error,
         action=f"/login/second/set-up?next={target}",
         passkey=f"/login/second/set-up/passkey?next={target}",
         passkey_options=f"/login/second/set-up/passkey/options?next={target}",
         can_have_passkeys=has_host_name(page.state.settings.base_url),
-        fault=error,
         at=at,
         is_required=True,
     )

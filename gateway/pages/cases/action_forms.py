@@ -13,6 +13,7 @@ from starlette.datastructures import FormData
 from chassis.domain.for_whom import ACCOUNT_REQUEST, PERSON_REQUEST, find_request_name
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
+from chassis.domain.responses.result_paper import READY
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict, result_edits, withholding
 from gateway.pages.cases.held_licence import describe_restored
@@ -32,6 +33,8 @@ REASON: Final = "reason."
 _THINGS: Final = {"document": "missing", "field": "missing_field", "text": "missing_text"}
 """The kinds of things that may be missing, each with the name of its checkboxes on the page. A thing is a document, a
 field of the form, or something that staff have described in words."""
+PROPOSED: Final = "_proposed"
+"""The hidden fields with the ticks that the page has made by itself, each as the checkbox's name and value."""
 _REQUEST_EVENTS: Final = ("case.correction-requested", "case.provisionally-accepted")
 _ANSWER_EVENTS: Final = ("case.corrected", "case.supplied")
 
@@ -62,6 +65,7 @@ class FilledAction:
     is_open: bool
     is_personal: bool
     """Whether it has typed text or people's names. Other forms are rendered once, and cached by their content."""
+    warning: str = ""
 
 
 class Layout(Enum):
@@ -160,17 +164,41 @@ class ColleagueForm(ChoiceForm):
         return subject, translate("work.unnamed", account=subject[:8]) if choice["name"] == subject else choice["name"]
 
 
+_TRANSFER_HINTS: Final[dict[str | None, str]] = {
+    "received": "transfer.send-papers",
+    "under-way": "transfer.forward-papers",
+}
+
+
 class OfficeForm(ChoiceForm):
     def read_fields(self, posted: FormData) -> dict[str, Any]:
         department, _, region = super().read_fields(posted)["to"].partition(" ")
         return {"to": department, "region": region}
 
     def describe(self, choice: Any, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
-        label = f"{translate.word('department', choice['department'])}, {translate.pick(choice['region_name'])}"
-        return f"{choice['department']} {choice['region']}", label
+        return f"{choice['department']} {choice['region']}", translate.pick(choice["name"])
+
+    def list_answers(self, file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
+        """No office is preselected, because the officer cannot take a transfer back."""
+        offices = super().list_answers(file, translate)
+        return [("", translate("work.choose-nothing")), *offices] if offices else []
+
+    def fill(self, file: CaseFile, translate: Catalogue, posted: FormData) -> FilledAction:
+        filled = super().fill(file, translate, posted)
+        if hint := _TRANSFER_HINTS.get(file["case"]["papers"]):
+            return dataclasses.replace(filled, warning=hint)
+        return filled
 
 
 class DeliveryForm(ChoiceForm):
+    def list_answers(self, file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
+        """The first way is preselected. For a paper that waits to be collected, it is the counter."""
+        ways = super().list_answers(file, translate)
+        paper = file.get("result_paper")
+        if paper and paper["state"] == READY:
+            ways.sort(key=lambda way: way[0] != "counter")
+        return ways
+
     def read_fields(self, posted: FormData) -> dict[str, Any]:
         fields = super().read_fields(posted)
         return fields | {"tracking": _typed(posted, self.name, "tracking") if fields["way"] == "post" else ""}
@@ -335,6 +363,18 @@ class Correction:
     fields: Mapping[str, Choice]
     texts: Sequence[Choice]
     until: str
+    hidden_fields: Sequence[tuple[str, str]]
+
+    @property
+    def choices(self) -> list[Choice]:
+        return [*self.documents.values(), *self.fields.values(), *self.texts]
+
+
+def list_own_ticks(posted: FormData) -> list[tuple[str, str]]:
+    """Return the name and the value of each checkbox for a correction that staff have ticked themselves."""
+    proposed = posted.getlist(PROPOSED)
+    ticks = [(field, value) for field in _THINGS.values() for value in _ticked(posted, "request_correction", field)]
+    return [(field, value) for field, value in ticks if f"{field} {value}" not in proposed]
 
 
 def correction_of(file: CaseFile, form: Form, translate: Catalogue, posted: FormData) -> Correction | None:
@@ -353,16 +393,16 @@ def correction_of(file: CaseFile, form: Form, translate: Catalogue, posted: Form
             ("missing_field", each.key, translate.pick(each.title)) for each in answers if not each.question.computed
         ]
         things += _list_for_whom(file, translate)
-    ticked = None
-    if "_version" not in posted:
-        ticked = {_THINGS["document"]: _missing_now(file), _THINGS["field"]: set(file.get("unanswered", ()))}
+    proposed = {_THINGS["document"]: _missing_now(file), _THINGS["field"]: set(file.get("unanswered", ()))}
+    hidden_fields = [(PROPOSED, f"{field} {value}") for field, values in proposed.items() for value in sorted(values)]
     boxes: dict[str, dict[str, Choice]] = {field: {} for field in _THINGS.values()}
     for field, value, label in things:
-        is_ticked = value in (_ticked(posted, name, field) if ticked is None else ticked.get(field, ()))
+        is_ticked = value in (_ticked(posted, name, field) if "_version" in posted else proposed.get(field, ()))
         reason = text_in(posted, f"{REASON}{value}") if field == _THINGS["document"] else ""
         boxes[field][value] = Choice(field, value, label, is_ticked, reason)
     texts = tuple(boxes[_THINGS["text"]].values())
-    return Correction(boxes[_THINGS["document"]], boxes[_THINGS["field"]], texts, _typed(posted, name, "until"))
+    until = _typed(posted, name, "until")
+    return Correction(boxes[_THINGS["document"]], boxes[_THINGS["field"]], texts, until, hidden_fields)
 
 
 def _list_for_whom(file: CaseFile, translate: Catalogue) -> list[tuple[str, str, str]]:
@@ -399,11 +439,18 @@ def answered_of(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
         return None
     named = []
     for thing in _things_in(request):
-        text = _thing(thing, file["item"], translate)
+        text = describe_requested(thing, file["item"], translate)
         if "field" in thing and _is_as_before(file, thing["field"], request["sequence"]):
             text = translate("staff-case.as-before", question=text)
         named.append(text)
-    return {"at": request["at"], "things": named, "note": request.get("note"), "reply": answers[-1]["note"]}
+    on_paper = (answers[-1].get("details") or {}).get("seen", [])
+    return {
+        "at": request["at"],
+        "things": named,
+        "note": request.get("note"),
+        "reply": answers[-1]["note"],
+        "on_paper": on_paper,
+    }
 
 
 def _is_as_before(file: CaseFile, key: str, since: int) -> bool:
@@ -461,7 +508,7 @@ def documents_of(file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
 def missing_of(file: CaseFile, translate: Catalogue) -> list[str]:
     """Return what the applicant has to bring, in words, according to the latest request of staff. Return an empty list
     if they have to bring nothing."""
-    return [_thing(each, file["item"], translate) for each in _missing(file)]
+    return [describe_requested(each, file["item"], translate) for each in _missing(file)]
 
 
 def differing_of(file: CaseFile, translate: Catalogue) -> list[str]:
@@ -536,7 +583,7 @@ def _thing_again(named: dict[str, Any], item: dict[str, Any], translate: Catalog
     """Return the checkbox with which staff can request something again that they have requested before. The label
     leaves out the comment that they wrote then."""
     kind = next(kind for kind in _THINGS if named.get(kind))
-    label = _thing({kind: named[kind]}, item, translate)
+    label = describe_requested({kind: named[kind]}, item, translate)
     return _THINGS[kind], named[kind], translate("work.has-come", name=label) if named["has_come"] else label
 
 
@@ -554,12 +601,11 @@ def cross_region_of(file: CaseFile, translate: Catalogue) -> dict[str, Any] | No
         return None
     names = {each["code"]: translate.pick(each["name"]) for each in file["item"].get("documents", ())}
     hall = found["filed_hall"]
-    where = {
-        "department": translate.word("department", found["department"]),
-        "region": translate.pick(found["region_name"]),
-    }
+    department = translate.pick(file["offices"]["competent"]["name"])
     return {
-        "filed": translate("cross-region.filed-here-decided-there", hall=_party_name(hall, translate), **where)
+        "filed": translate(
+            "cross-region.filed-here-decided-there", hall=_party_name(hall, translate), department=department
+        )
         if hall
         else "",
         "papers": found["papers"],
@@ -598,7 +644,7 @@ def _paper(paper: dict[str, Any], names: dict[str, str], translate: Catalogue) -
     return f"{name} ({form}) {copies}".rstrip()
 
 
-def _thing(missing: dict[str, Any], item: dict[str, Any], translate: Catalogue) -> str:
+def describe_requested(missing: dict[str, Any], item: dict[str, Any], translate: Catalogue) -> str:
     if name := find_request_name(missing):
         return translate.pick(name)
     names = {each["code"]: translate.pick(each["name"]) for each in item.get("documents", ())}

@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final
 
+from chassis.domain.case_outcome import GRANTED
 from chassis.domain.responses.case_file import CaseFile
 from chassis.util import clock
 from gateway.i18n import Catalogue
-from gateway.pages.cases.next_step import is_replaced
-from onehall.contracts.collection import NOTHING_TO_COLLECT
+from onehall.contracts.collection import UNANNOUNCED, WITHOUT_PAPER
 
 _SHOWN_FOR: Final = timedelta(days=30)
 """How long after an approval the page shows good wishes. People who open the case later want to see its present
@@ -42,12 +42,10 @@ class ApprovalBanner:
 
 def approval_banner_of(file: CaseFile, translate: Catalogue) -> ApprovalBanner | None:
     """Return good wishes for the page of a case, or `None` where they would be wrong, for example after a death, or if
-    the result was revoked or replaced."""
+    the result has ended."""
     item, themes = file["item"], frozenset(file["item"].get("themes", ()))
-    events = [entry for entry in file["history"] if entry["event"] in ("case.approved", "case.result-revoked")]
-    if file["case"]["decision"] != "approved" or not events or events[-1]["event"] != "case.approved":
-        return None
-    if is_replaced(file):
+    events = [entry for entry in file["history"] if entry["event"] == "case.approved"]
+    if file["case"].get("outcome") not in GRANTED or not events:
         return None
     if clock.now() - datetime.fromisoformat(events[-1]["at"]) > _SHOWN_FOR:
         return None
@@ -59,7 +57,7 @@ def approval_banner_of(file: CaseFile, translate: Catalogue) -> ApprovalBanner |
     # nobody has chosen the occasion of these, and a funeral grant is a benefit like any other
     is_unknown = item.get("generated") or themes <= {"benefits", "others"}
     # the texts say that the result is ready
-    is_unknown = is_unknown or file["case"].get("collection") in NOTHING_TO_COLLECT
+    is_unknown = is_unknown or file["case"].get("collection") in (UNANNOUNCED, *WITHOUT_PAPER)
     if is_sad or is_unknown or item["kind"] == _RULING or not item.get("result"):
         return None
     name = next(name for name, needed, _ in _OCCASIONS if needed <= themes)
@@ -68,7 +66,7 @@ def approval_banner_of(file: CaseFile, translate: Catalogue) -> ApprovalBanner |
 
 def is_approved_automatically(file: CaseFile) -> bool:
     """Return whether the case was approved at its filing, and its result still counts."""
-    return bool(file["case"].get("is_automatic")) and (file["result"] or {}).get("status") == "valid"
+    return bool(file["case"].get("is_automatic")) and file["case"].get("outcome") in GRANTED
 
 
 def _picture_of(themes: frozenset[str]) -> str:

@@ -9,11 +9,13 @@ from starlette.responses import Response
 
 from chassis.domain.responses.case_file import CaseFile
 from gateway.pages.cases import licence_warnings
+from gateway.pages.cases.warning_details import describe_warnings
 from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, render_confirmation
 from gateway.web.page import Page, text_in
 from gateway.web.problems import describe_error
-from gateway.web.warning_texts import describe_warning
 from onehall.contracts.approval_warnings import (
+    DISPUTED,
+    DOCUMENT_MISSING,
     EARLIER_CASE,
     EMPLOYEE,
     FORM_MISSING,
@@ -51,7 +53,7 @@ _OF_HISTORY: Final = (GRANTED_BEFORE, REVOKED_BEFORE, EARLIER_CASE, HISTORY_UNKN
 _OF_HOLDER: Final = (MEMBER_AS_HOLDER, NO_HOLDER, *licence_warnings.ABOUT_THE_CASE)
 _ABOUT_THE_CASE: Final = frozenset(
     (*_IDENTITY_TITLES, *_OF_HISTORY, *_OF_HOLDER, *NEED_REASON, UNKNOWN_VALUE, LISTED_NAME, NOT_LISTED, REPEAT)
-) | {FORM_MISSING, UNREAD_FORM}
+) | {FORM_MISSING, UNREAD_FORM, DOCUMENT_MISSING, DISPUTED}
 """The warnings that do not depend on what the officer enters."""
 
 
@@ -106,8 +108,7 @@ async def ask_to_confirm(
     page: Page, number: str, posted: FormData, warnings: list[str], error: InvalidInput
 ) -> Response:
     translate = page.translate
-    of_licence = await licence_warnings.describe_licence_warnings(page, number, warnings)
-    sentences = [of_licence.get(warning) or describe_warning(warning, translate) for warning in warnings]
+    sentences = await describe_warnings(page, number, warnings)
     title = "approval-warning.title"
     if len(warnings) == 1 and warnings[0] in _IDENTITY_TITLES:
         title = _IDENTITY_TITLES[warnings[0]]

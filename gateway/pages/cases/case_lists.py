@@ -12,15 +12,16 @@ from urllib.parse import urlencode
 from fastapi import Depends, Query
 from starlette.responses import RedirectResponse, Response, StreamingResponse
 
-from chassis.domain.responses.cases import CaseList, CaseRow
+from chassis.domain.responses.cases import CaseList, CaseRow, FirstCases
 from chassis.formats.spreadsheets.csv_writer import MEDIA_TYPE
 from chassis.formats.xlsx import workbooks
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.download_names import dated_attachment
 from gateway.http.lazy_routes import Router
-from gateway.pages.cases import cases_xlsx, company_todos, todo_links
+from gateway.pages.cases import cases_xlsx, company_todos, family_todos, todo_links
 from gateway.pages.cases import search as person_search
+from gateway.pages.halls.own_bookings import list_relatives
 from gateway.rpc.methods import cases
 from gateway.usecases import cases_csv
 from gateway.web.download_fallback import MayBeSaved
@@ -99,25 +100,36 @@ async def search(page: ThisPage) -> Response:
 
 async def _show_by_state(page: Page, ready_page: int) -> Response:
     memberships = company_todos.list_other_memberships(page)
-    by_state = company_todos.call_with(
-        memberships, lambda **more: page.call(cases.list_by_state, ready_page=ready_page, **more)
-    )
+    arguments: dict[str, Any] = {"ready_page": ready_page}
+    if relatives := list_relatives(page):
+        arguments["relatives"] = relatives
+    by_state = company_todos.call_with(memberships, lambda **more: page.call(cases.list_by_state, **arguments, **more))
     own, _ = await asyncio.gather(by_state, page.count_unread())
     waiting, under_way, done = own["waiting"], own["under_way"], own["done"]
     if page.channel is not KIOSK_CHANNEL:
         waiting = todo_links.one_for_each_case(waiting)
-        under_way, done = todo_links.without(waiting, under_way), todo_links.without(waiting, done)
+        under_way = todo_links.without(waiting, under_way)
     return page.render(
         "kiosk/cases.html" if page.channel is KIOSK_CHANNEL else "cases/my_cases.html",
         waiting=todo_links.with_urls(waiting, page.channel.base),
         of_companies=company_todos.describe(memberships, own.get("companies"), page.channel.base),
+        of_family=family_todos.describe(page, own.get("family", ())),
         under_way=under_way | {"groups": groups_of(under_way["items"])},
-        done=done,
+        done=done | {"groups": _group_done(done, waiting)},
         next_ready_page=ready_page + 1 if own.get("has_more_ready") else None,
         asked={},
         faults={},
         **_choices(page),
     )
+
+
+def _group_done(done: FirstCases, waiting: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Leave out the cases that are shown as to-dos. Their joint case stays, because only it has the whole outcome."""
+    shown = {todo.get("number") for todo in waiting}
+    groups = groups_of(done["items"])
+    for group in groups:
+        group["cases"] = [case for case in group["cases"] if case["number"] not in shown]
+    return [group for group in groups if group["joint"] or group["cases"]]
 
 
 def groups_of(found: list[CaseRow]) -> list[dict[str, Any]]:

@@ -40,6 +40,7 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts
+from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
@@ -282,6 +283,7 @@ async def correction_page(
     return page.render(
         "kiosk/correct.html" if page.channel is KIOSK_CHANNEL else "cases/correct.html",
         status=status,
+        headers=WITH_CAMERA if page.channel is VISIT_CHANNEL else None,
         case=file["case"],
         item=file["item"],
         anchors=[row_of(each) or html_name(each) for each in requested],

@@ -29,7 +29,6 @@ from gateway.pages.cases import (
 from gateway.pages.cases.for_whom import describe_for_whom, is_corrected
 from gateway.pages.cases.held_licence import describe_held, describe_licence
 from gateway.pages.cases.legal_notes import describe_legal_notes
-from gateway.pages.cases.next_step import is_replaced
 from gateway.pages.documents import declarations, evidence, online_forms
 from gateway.pages.documents.attachments import (
     OPEN,
@@ -136,7 +135,6 @@ async def show_page(
         "step_rules": file.get("steps", {}),
         "thread": question_thread.described(file, page, posted),
         "may_ask": "questions" in file and file["questions"]["may_ask"],
-        "is_replaced": is_replaced(file),
         "evidence": evidence.described(file, page),
         **describe_legal_notes(file, page.translate.language),
         **await _rating(page, file),

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_outcome import RESULT_ENDS
+from chassis.util import clock
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.corrections import FROM_ROW, row_page
 from gateway.pages.documents.attachments import described, is_attached
@@ -33,9 +36,14 @@ async def show_joint_case(page: ThisPage, number: str) -> Response:
 
 
 async def _show(page: Page, number: str, status: int = 200, error: str = "") -> Response:
+    seen_at = clock.timestamp()
     joint = await page.call(cases.get_joint_case, number)
     parts = {part["item"]: part for part in joint["parts"]}
     is_mine, just_submitted = joint["applicant"] == page.actor.subject, "submitted" in page.request.query_params
+    if is_mine and not just_submitted:
+        changes = [joint["submitted_at"], *(entry["at"] for entry in joint["history"])]
+        page.note_case_seen(number, seen_at, datetime.fromisoformat(max(changes)).timestamp())
+        await page.mark_seen_cases_read()
     wishes = [part.get("wish") for part in joint["parts"]] + [joint.get("wish") if just_submitted else None]
     return page.render(
         "cases/joint.html",
@@ -48,6 +56,7 @@ async def _show(page: Page, number: str, status: int = 200, error: str = "") -> 
             (each["title"], [parts[item]["item_name"] for item in each["parts"]]) for each in joint["differing"]
         ],
         is_mine=is_mine,
+        result_ends=RESULT_ENDS,
         just_submitted=just_submitted,
         first_by=min(
             (expected_on(part["due"]) or "" for part in joint["parts"] if (part["due"] or {}).get("on")), default=None
@@ -108,11 +117,14 @@ async def ask_before_withdrawing(page: ThisPage, number: str, part: str | None =
     if not open_parts:
         return RedirectResponse(url, 303)
     names = page.translate("list.comma").join(page.translate.pick(each["item_name"]) for each in open_parts)
+    ends = [page.translate("sure.withdraw-ends"), page.translate("sure.withdraw-part")]
+    stopped = [each for each in joint["parts"] if each["state"] == "waiting" and part in each["needs"]]
+    ends += [page.translate("sure.withdraw-stops", name=page.translate.pick(each["item_name"])) for each in stopped]
     return render_confirmation(
         page,
         Confirmation(
             title=page.translate("sure.withdraw", name=names),
-            ends=[page.translate("sure.withdraw-ends"), page.translate("sure.withdraw-part")],
+            ends=ends,
             button=page.translate("sure.withdraw-button"),
             keep=page.translate("sure.withdraw-keep"),
             page=url,

@@ -35,14 +35,19 @@ _NUMBER: Final = re.compile(r"[A-Z0-9-]{1,40}")
 class Decision(NamedTuple):
     event: str
     number: str
-    applicant: str
-    """Empty if it is not known."""
+    label: str
+    """The applicant, or the office to which the case was transferred. Empty if it is not known."""
     is_given_away: bool
 
 
 def remember_applicant(page: Page, response: Response, number: str, posted: FormData) -> None:
-    if label := text_in(posted, APPLICANT_FIELD)[:_MAX_LABEL_LENGTH]:
-        page.cookies.set(response, JUST_DECIDED, quote(f"{number}:{label}", safe=""), _MAX_AGE_SECONDS)
+    if label := text_in(posted, APPLICANT_FIELD):
+        remember_label(page, response, number, label)
+
+
+def remember_label(page: Page, response: Response, number: str, label: str) -> None:
+    value = quote(f"{number}:{label[:_MAX_LABEL_LENGTH]}", safe="")
+    page.cookies.set(response, JUST_DECIDED, value, _MAX_AGE_SECONDS)
 
 
 def find_decision(page: Page) -> Decision | None:

@@ -64,7 +64,7 @@ def _word_days_left(last_day: str, translate: Catalogue) -> str:
 
 
 def describe_ending(file: CaseFile, translate: Catalogue) -> EndingCard | None:
-    outcome = file["case"]["decision"] or file["case"]["status"]
+    outcome = file["case"].get("outcome", "")
     if outcome not in _ENDING_TITLES:
         return None
     reason = ""

@@ -7,8 +7,6 @@ from typing import Final
 
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
-from gateway.rpc.methods import cases
-from gateway.web.page import Page
 from gateway.web.warning_texts import WITH_FIELDS, name_field
 from onehall.contracts.approval_warnings import (
     CANCELLED_BEFORE,
@@ -20,12 +18,6 @@ from onehall.contracts.approval_warnings import (
 
 ABOUT_THE_CASE: Final = (HOLDS_LICENCE, CANCELLED_BEFORE, RENEWAL_EARLY, RENEWAL_EXPIRED, RENEWAL_UNDATED)
 """The warnings that do not depend on what the officer enters."""
-
-
-async def describe_licence_warnings(page: Page, number: str, warnings: Sequence[str]) -> dict[str, str]:
-    needs_titles = any(warning.partition(":")[0] in WITH_FIELDS for warning in warnings)
-    titles = list_titles(await page.call(cases.get_case_file, number)) if needs_titles else {}
-    return describe_with_titles(warnings, titles, page.translate)
 
 
 def describe_with_titles(

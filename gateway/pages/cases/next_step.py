@@ -7,9 +7,12 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, Final
 
+from chassis.domain.case_outcome import RESULT_ENDS, CaseOutcome
 from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.result_paper import TO_POST, TO_SEND, UNDER_WAY, CollectionPlace
 from gateway.i18n import Catalogue
 from gateway.pages.cases import action_forms, workflow_steps
+from gateway.pages.cases.paper_text import describe_paper
 from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.attachments import OPEN
 from gateway.pages.documents.evidence import fetched
@@ -27,7 +30,7 @@ class NextStep:
     it, and a `button`. The button leads to the path `to` below the case's page, or to an anchor on this page
     (`#documents`).
 
-    `is_wish` says that the step is optional. `is_fetched_at` says that the page also shows where and when the result
+    `is_wish` says that the step is optional. With a `place`, the page also shows where and when the result
     can be collected. With an `action`, the button leads nowhere, but does this action on the case.
     """
 
@@ -38,7 +41,7 @@ class NextStep:
     note: str = ""
     """The comment that staff have written on their request, or an explanation how the applicant can object."""
     also: str = ""
-    is_fetched_at: bool = False
+    place: CollectionPlace | None = None
     is_wish: bool = False
     action: str = ""
     is_visit: bool = False
@@ -170,10 +173,29 @@ def _bring_photo(shown: Shown) -> NextStep | None:
     return NextStep(shown.translate("next.photo"), shown.translate("next.photo-button"), "#documents")
 
 
+def _list_lacking(shown: Shown) -> list[dict[str, Any]]:
+    """Return the evidence for documents that the applicant has neither handed in nor shown."""
+    there = {each["code"] for each in shown.documents if each["is_handed_in"] or each["is_seen"]}
+    return [each for each in shown.evidence if each["code"] not in there]
+
+
+def _hand_in_unfound(shown: Shown) -> NextStep | None:
+    if shown.file["case"]["status"] not in OPEN:
+        return None
+    # a record has no card among the documents, because nobody hands it in
+    offered = {each["code"] for each in shown.documents}
+    lacking = [each for each in _list_lacking(shown) if each["code"] in offered]
+    unfound = next((each for each in lacking if each["status"] == "not-found"), None)
+    if unfound is None:
+        return None
+    text = shown.translate("next.not-found", name=unfound["name"])
+    return NextStep(text, shown.translate("next.not-found-button"), f"#evidence-{unfound['code']}", is_wish=True)
+
+
 def _consent(shown: Shown) -> NextStep | None:
     requestable = [
         each
-        for each in shown.evidence
+        for each in _list_lacking(shown)
         if each["status"] == "wanted" and (not each["is_in_vain"] or each["is_outdated"])
     ]
     offered = next((each for each in requestable if "consent" in each["may"]), None)
@@ -181,11 +203,6 @@ def _consent(shown: Shown) -> NextStep | None:
         return None
     text = shown.translate("next.consent", source=offered["source"], name=offered["name"])
     return NextStep(text, shown.translate("next.consent-button"), f"#evidence-{offered['code']}", is_wish=True)
-
-
-def is_replaced(file: CaseFile) -> bool:
-    """Return whether another certificate has replaced the certificate of this case."""
-    return (file.get("result") or {}).get("status") == "superseded"
 
 
 def _renew(shown: Shown) -> NextStep | None:
@@ -202,39 +219,35 @@ def _renew(shown: Shown) -> NextStep | None:
 
 def _fetch(shown: Shown) -> NextStep | None:
     case, result = shown.file["case"], shown.file["item"].get("result")
-    is_waiting = case["decision"] == "approved" and not case["delivered_by"] and case["papers"] != "result-under-way"
-    if not is_waiting or not result or _is_taken_back(shown.file):
+    is_waiting = case["decision"] == "approved" and not case["delivered_by"]
+    if not is_waiting or not result:
         return None
-    if is_replaced(shown.file):
+    if case.get("outcome") == CaseOutcome.REPLACED:
         return NextStep(shown.translate("next.replaced", name=shown.translate.pick(result["name"])), is_wish=True)
+    if case.get("outcome") in RESULT_ENDS:
+        return None
     there = shown.file["result"]
-    if there and there.get("status") == "revoked":
-        return NextStep(shown.translate("result.no-more"), is_wish=True)
     if there and "withheld" in there:
         reason = there["withheld"]
-        return NextStep(shown.translate.word("answer-withheld", reason), is_fetched_at=reason != "counter-off")
+        counter = None if reason == "counter-off" else shown.file.get("counter")
+        return NextStep(shown.translate.word("answer-withheld", reason), place=counter)
+    paper = shown.file.get("result_paper")
+    button = shown.translate(f"result.see-{there['form']}") if there else ""
+    if paper and paper["state"] in (TO_SEND, UNDER_WAY, TO_POST):
+        return NextStep(describe_paper(paper, shown.translate), button, "/result", is_wish=True)
     is_download = "download" in result.get("delivery", ())
     if there and there.get("has_file") and not result["electronic"] and is_download and case.get("collection") != READY:
         # a kiosk redirects this to the page of the result, which says where to get the file
         return NextStep(shown.translate("result-file.ready"), shown.translate("result-file.get"), "/result/file")
-    button = shown.translate(f"result.see-{there['form']}") if there else ""
     if there and there["form"] == "certificate" and case.get("collection") == UNANNOUNCED:
         return NextStep(shown.translate("licence.issued"), button, "/result", is_wish=True)
     if (collection := case.get("collection")) in NOTHING_TO_COLLECT:
         return NextStep(shown.translate(f"collection.{collection}"), button, "/result", is_wish=True)
-    if result.get("delivery") == ["post"] and not result["electronic"]:
-        return NextStep(shown.translate("collection.post"), button, "/result", is_wish=True)
     is_online = there is not None and (result["electronic"] or is_download) and collection != READY
     text = shown.translate(
         "next.result-online" if is_online else "next.result-paper", name=shown.translate.pick(result["name"])
     )
-    is_fetched_at = "counter" in result.get("delivery", ("counter",))
-    return NextStep(text, button, "/result", is_fetched_at=is_fetched_at, is_wish=is_online)
-
-
-def _is_taken_back(file: CaseFile) -> bool:
-    ends = [entry["event"] for entry in file["history"] if entry["event"] in ("case.approved", "case.result-revoked")]
-    return ends[-1:] == ["case.result-revoked"]
+    return NextStep(text, button, "/result", place=paper["place"] if paper else None, is_wish=is_online)
 
 
 def _rate(shown: Shown) -> NextStep | None:
@@ -254,6 +267,7 @@ _STEPS: Final[tuple[Callable[[Shown], NextStep | None], ...]] = (
     _hand_in,
     _come,
     _bring_photo,
+    _hand_in_unfound,
     _consent,
     _renew,
     _fetch,

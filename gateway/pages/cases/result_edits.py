@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from gateway.pages.cases import approval_fields
+from gateway.pages.cases import approval_fields, result_file
 from gateway.pages.forms.fields import as_posted
 from gateway.web.page import text_in
 
@@ -29,6 +29,8 @@ def read_edits(posted: FormData) -> dict[str, Any]:
     """Return the member `result` of an approval. Without its digest, `cases` has the officer read the draft again."""
     edits: dict[str, Any] = {"digest": text_in(posted, DIGEST)}
     edits |= {name: True for name in FLAGS if PREFIX + name in posted}
+    if result_file.SHOWN in posted:
+        edits["shown_file"] = text_in(posted, result_file.SHOWN)
     for group, names in GROUPS.items():
         if f"{PREFIX}{group}.{names[0]}" in posted:
             edits[group] = {name: text for name in names if (text := text_in(posted, f"{PREFIX}{group}.{name}"))}

@@ -17,7 +17,7 @@ from gateway.pages.cases.result_edits import PREFIX, VALUE_PREFIX
 from gateway.pages.documents.evidence import version_in
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, text_in
-from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
 
 CHECKSUM: Final = "_result_saved"
 """The hidden field with a checksum of the saved entries. A page on which nothing was typed then costs no RPC, and does
@@ -34,8 +34,8 @@ async def save(page: Page, number: str, posted: FormData) -> None:
     entries = _read_entries(posted)
     if _make_checksum(entries) == text_in(posted, CHECKSUM):
         return
-    # If a colleague has taken or decided the case, the button's own request reports that.
-    with suppress(ActionNotAllowed, NotFound, NotPermitted):
+    # If a colleague has taken or changed the case, the button's own request reports that.
+    with suppress(ActionNotAllowed, CaseChanged, NotFound, NotPermitted):
         await page.call(cases.save_result_entries, number, entries, version_in(posted)[0])
 
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.result_paper import READY
 from gateway import city
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.documents.attachments import OPEN
 from gateway.web.page import Page
 from gateway.web.templates import dial
-from onehall.contracts.collection import NOTHING_TO_COLLECT
 
 MAX_SHOWN: Final = 3
 
@@ -75,8 +75,8 @@ def _list_booking(page: Page, file: CaseFile) -> list[SideLink]:
     if not city.current().can_book(case["item"], case["department"], case["region"]):
         return []
     url = f"{page.channel.base}/items/{case['item']}/book?case={case['number']}"
-    is_undelivered = case["decision"] == "approved" and not case["delivered_by"]
-    awaits_collection = is_undelivered and case.get("collection") not in NOTHING_TO_COLLECT
+    paper = file.get("result_paper")
+    awaits_collection = paper is not None and paper["state"] == READY
     return [
         SideLink(page.translate("booking.book-a-time"), url, "map-pin", case["status"] in OPEN or awaits_collection)
     ]

@@ -20,6 +20,7 @@ from gateway.pages.cases import (
     certificate_conflict,
     filed_by,
     just_decided,
+    paper_text,
     refusal_confirmation,
     result_edits,
     result_file,
@@ -37,8 +38,10 @@ from gateway.pages.cases.grounds import describe_for_staff
 from gateway.pages.cases.held_licence import is_blocked_by_licence
 from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.pages.cases.result_draft import describe_draft
+from gateway.pages.cases.warning_details import describe_payment
 from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
+from gateway.pages.documents.evidence import list_disputed
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.questions.unconfirmed_warnings import describe_unconfirmed
 from gateway.web.appointment_text import appointment_of, may_arrange
@@ -63,7 +66,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         **_describe_warnings(page, file, common["step_records"]),
         **_describe_correction(page, file, correction),
         **_describe_progress(page, file),
-        **_describe_colleagues(file),
+        **_describe_colleagues(page, file),
         **_describe_actions(page, file, posted, available),
         **_describe_second_officer(page, file),
         **_describe_obstacles(page, file, correction),
@@ -107,6 +110,8 @@ def _describe_applicant(page: Page, file: CaseFile) -> dict[str, Any]:
         "compared": filed_by.group_comparisons(file, page.translate),
         "appointment": appointment_of(file, page.translate),
         "may_arrange": may_arrange(file),
+        "paper_hint": paper_text.describe_for_staff(file, page.translate),
+        "offices": file["offices"],
         "for_callers": status_text.for_callers(file, page.translate),
         "call": file.get("call"),
     }
@@ -124,10 +129,18 @@ def _describe_findings(page: Page, file: CaseFile, form: FilledForm) -> dict[str
         ),
         "repeats": file.get("repeats", ()),
         "earlier": _find_earlier(file),
+        "describe_payment": partial(describe_payment, translate=page.translate),
+        "unobtained": _name_documents(page, file, file.get("unobtained", ())),
+        "disputed": _name_documents(page, file, sorted(list_disputed(file))),
         "unconfirmed": _list_unconfirmed(page, file),
         "no_situation": _describe_no_situation(page, file),
         "answers_in_words": make_title_formatter(file["item"], form.content, page),
     }
+
+
+def _name_documents(page: Page, file: CaseFile, codes: Sequence[str]) -> dict[str, str]:
+    names = document_names(file["item"], page.translate) if codes else {}
+    return {code: names.get(code, code) for code in codes}
 
 
 def _describe_no_situation(page: Page, file: CaseFile) -> str:
@@ -151,6 +164,7 @@ def _describe_warnings(page: Page, file: CaseFile, records: Sequence[step_record
             if details and details["finding"] in ("granted", "revoked") and "excuse" not in details:
                 other_cases.add(other["number"])
     count = len(failed_steps) + len(other_cases) + len(filed_by.list_company_warnings(file, page.translate))
+    count += len(file.get("unobtained", ())) + len(list_disputed(file))
     if "filed_by" in file and file["filed_by"]["identity"] == "unverified":
         count += 1
     return {"failed_steps": failed_steps, "warning_count": count}
@@ -212,14 +226,22 @@ def _describe_progress(page: Page, file: CaseFile) -> dict[str, Any]:
     }
 
 
-def _describe_colleagues(file: CaseFile) -> dict[str, Any]:
+def _name_viewer(page: Page, file: CaseFile) -> str | None:
+    """An officer who has never opened the worklist has no name yet. The id of their account stands in its place."""
+    name = file.get("looked_at_by")
+    if any(each["subject"] == name for each in file.get("choices", {}).get("assign", ())):
+        return page.translate("work.by-colleague")
+    return name
+
+
+def _describe_colleagues(page: Page, file: CaseFile) -> dict[str, Any]:
     return {
         "notes": file["notes"],
         "assigned": file["assigned"],
         "assigned_name": file["assigned_name"],
         "opinions": file.get("opinions", ()),
         "may_ask_for_opinion": file.get("may_ask_for_opinion", False),
-        "looked_at_by": file.get("looked_at_by"),
+        "looked_at_by": _name_viewer(page, file),
     }
 
 
@@ -399,6 +421,7 @@ def _others(
     named = {each["code"]: each for each in common["documents"]}
     lacking = {each["code"] for each in _lacking(file, common) + _list_absent(file, common)}
     can_be_asked = correction.documents if correction else {}
+    lacking.update(file.get("unobtained", ()))
     elsewhere = with_files | lacking | {form.code for form in common["online_forms"] if form.confirmation}
     codes = [code for code in dict.fromkeys((*named, *can_be_asked)) if code not in elsewhere]
     return [

@@ -1,6 +1,7 @@
 """Describes the state of a case for its applicant in one or two plain sentences: what is happening, and who acts next.
 
-The first of the `_RULES` that fits names the sentence (`stands.<name>` in the catalogues).
+Its outcome names the sentence (`stands.<name>` in the catalogues). For an open case, and an approval that still counts,
+the first of the `_RULES` that fits does.
 """
 
 from __future__ import annotations
@@ -9,17 +10,21 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final, cast
 
+from chassis.domain.case_outcome import GRANTED
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView, HistoryEntry
+from chassis.domain.responses.result_paper import COLLECTED, POSTED, READY, PaperState
 from chassis.domain.responses.tasks import QUESTION, STEP
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
+from gateway.pages.cases.paper_text import describe_paper
 from gateway.web.dates import days_left_in_words, expected_on
-from onehall.contracts.collection import NONE, NOTHING_TO_COLLECT, OUTCOMES, PAYMENT, UNANNOUNCED
+from gateway.web.outcome_words import name_outcome
+from onehall.contracts.collection import NONE, OUTCOMES, PAYMENT
 
 _AFTER_A_PAUSE: Final = ("case.corrected", "case.supplied")
 _DECISIVE_EVENTS: Final = (
-    *("case.submitted", "case.accepted", "case.approved", "case.reopened", "case.transferred", "case.result-revoked"),
+    *("case.submitted", "case.accepted", "case.approved", "case.reopened", "case.transferred"),
     *_AFTER_A_PAUSE,
 )
 """The events in the history that decide which sentence describes the case. Only the latest of them counts."""
@@ -32,7 +37,7 @@ class _Situation:
 
     case: CaseView
     last_event: str
-    is_replaced: bool
+    paper: PaperState | None
 
     def has(self, **values: object) -> bool:
         fields: Mapping[str, object] = self.case
@@ -46,21 +51,13 @@ class _Situation:
 _Rule = tuple[str, Callable[[_Situation], bool]]
 
 _RULES: Final[tuple[_Rule, ...]] = (
-    ("withdrawn", lambda it: it.has(status="withdrawn")),
-    ("lapsed", lambda it: it.has(status="lapsed")),
-    ("not-accepted", lambda it: it.has(status="not_accepted")),
-    ("refused", lambda it: it.has(status="closed", decision="refused")),
-    ("revoked", lambda it: it.has(status="closed") and it.last_event == "case.result-revoked"),
-    ("replaced", lambda it: it.has(status="closed") and it.is_replaced),
     ("payment", lambda it: it.has(status="closed") and it.case.get("collection") == PAYMENT),
     ("approved", lambda it: it.has(status="closed") and it.case.get("collection") in (NONE, *OUTCOMES)),
-    ("fetched", lambda it: it.has(status="closed", delivered_by="counter")),
-    ("posted", lambda it: it.has(status="closed", delivered_by="post")),
+    ("fetched", lambda it: it.paper == COLLECTED),
+    ("posted", lambda it: it.paper == POSTED),
     ("downloaded", lambda it: it.has(status="closed", delivered_by="download")),
-    ("result-under-way", lambda it: it.has(status="closed", papers="result-under-way")),
-    ("approved", lambda it: it.has(status="closed") and it.case.get("collection") == UNANNOUNCED),
-    ("granted", lambda it: it.has(status="closed", decision="approved")),
-    ("closed", lambda it: it.has(status="closed")),
+    ("approved", lambda it: it.paper not in (None, READY)),
+    ("granted", lambda it: it.has(status="closed")),
     ("suspended", lambda it: it.has(status="suspended")),
     ("correction-requested", lambda it: it.has(status="correction_requested")),
     ("provisionally-accepted", lambda it: it.has(status="provisionally_accepted")),
@@ -78,8 +75,11 @@ _RULES: Final[tuple[_Rule, ...]] = (
 
 def _state_of(file: CaseFile) -> str:
     case = file["case"]
+    if (outcome := case.get("outcome")) and outcome not in GRANTED:
+        return outcome.replace("_", "-")
     events = [entry["event"] for entry in file["history"] if entry["event"] in _DECISIVE_EVENTS]
-    situation = _Situation(case, events[-1] if events else "", (file.get("result") or {}).get("status") == "superseded")
+    paper = file.get("result_paper")
+    situation = _Situation(case, events[-1] if events else "", paper["state"] if paper else None)
     return next(name for name, fits in _RULES if fits(situation))
 
 
@@ -99,12 +99,13 @@ def for_applicant(file: CaseFile, translate: Catalogue) -> str:
     names it. `file` is the response of `cases.get_case_file`."""
     case = file["case"]
     name = _state_of(file)
+    helping = file["offices"]["helping"]
     step = workflow_steps.current_of(file, translate) if name == "awaits-applicant" else None
     status_sentence = translate(
         "stands.awaits-step" if step else f"stands.{name}",
         step=step.name if step else "",
-        department=_decider(file, translate),
-        handler=translate.word("department", case["handled_by"]),
+        department=translate("stands.the", name=department_of(file, translate)),
+        handler=translate.pick(helping["name"]) if helping else "",
         reason=translate.word("pause", _reason(file["history"])),
     )
     return (
@@ -114,33 +115,38 @@ def for_applicant(file: CaseFile, translate: Catalogue) -> str:
     )
 
 
-_ENDED: Final = "closed"
-
-
 def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
     """Describe the state of a case for readers who are not signed in, and who may not be the applicant. `progress` is
     the response of `cases.get_progress`."""
-    status = (progress["decision"] or _ENDED) if progress["status"] == _ENDED else progress["status"]
+    status = name_outcome(progress)
     kinds = [task["kind"] for task in progress["tasks"]]
     if STEP in kinds:
         status = "awaits_applicant"
-    if status == "approved" and progress.get("collection") in NOTHING_TO_COLLECT:
-        status = OUTCOMES.get(progress["collection"], "only_approved")
-    name = translate.pick(progress.get("department_name"))
-    department = translate("stands.the", name=name) if name else translate.word("department", progress["department"])
+    elif status == "submitted" and progress.get("lacks_documents"):
+        status = "incomplete"
+    department = translate("stands.the", name=translate.pick(progress["department_name"]))
     status_sentence = translate(f"progress.stands-{status.replace('_', '-')}", department=department)
     # the response has no type yet. It has the fields of a case that `_then` reads
     case = cast(CaseView, progress)
     # leave out the applicant's last day: the page names it below, with what the applicant has to do
     then = "" if progress["answer_by"] else _then(case, progress.get("day_unit"), translate)
+    if paper := progress.get("result_paper"):
+        then = describe_paper(paper, translate)
+    elif status == "approved":
+        then = translate("progress.see-decision")
     return translate("stands.sentences", first=status_sentence, second=then) if then else status_sentence
 
 
 def for_callers(file: CaseFile, translate: Catalogue) -> str:
     """Describe the state of a case in words that staff can read out to a caller. They say nothing about the applicant,
     because nobody knows who calls. `file` is the response of `cases.get_case_file`."""
-    of_item = {"department_name": _own_name(file), "day_unit": file["item"].get("day_unit")}
-    status_sentence = for_anybody({**file["case"], **of_item}, translate)
+    of_file = {
+        "department_name": file["offices"]["competent"]["name"],
+        "day_unit": file["item"].get("day_unit"),
+        "result_paper": file.get("result_paper"),
+        "lacks_documents": bool(file["documents"]["missing"]),
+    }
+    status_sentence = for_anybody({**file["case"], **of_file}, translate)
     if any(task["kind"] == QUESTION for task in file["case"]["tasks"]):
         status_sentence = translate(
             "stands.sentences", first=translate("progress.question-open"), second=status_sentence
@@ -160,22 +166,7 @@ def for_callers(file: CaseFile, translate: Catalogue) -> str:
 
 def department_of(file: CaseFile, translate: Catalogue) -> str:
     """Return the name of the department that decides the case."""
-    return translate.pick(_own_name(file)) or translate.word("department", file["case"]["department"])
-
-
-def _decider(file: CaseFile, translate: Catalogue) -> str:
-    """Return the name of the department that decides the case, in the form that it has at the beginning of a
-    sentence."""
-    name = translate.pick(_own_name(file))
-    return translate("stands.the", name=name) if name else department_of(file, translate)
-
-
-def _own_name(file: CaseFile) -> dict[str, str] | None:
-    """Return the department's name as the item gives it, in all languages. The item only has the name of its own
-    department, so return `None` if another one decides."""
-    case, item = file["case"], file["item"]
-    name: dict[str, str] | None = item.get("department_name")
-    return name if item.get("department") == case["department"] else None
+    return translate.pick(file["offices"]["competent"]["name"])
 
 
 def _reason(history: list[HistoryEntry]) -> str:

@@ -35,6 +35,8 @@ class Sheet:
     table: Table | None = None
     is_corrected: bool = False
     is_printed: bool = False
+    is_replaced_on_paper: bool = False
+    """Whether the file was sent back, and a counter has received the new document without scanning it."""
 
     @property
     def is_rejected(self) -> bool:
@@ -73,11 +75,13 @@ def list_groups(
     for index, table in enumerate(tables):
         groups.append([Sheet(f"table-{index}", table.title, table=table)])
     requested_at = None
+    on_paper = []
     if answered := action_forms.answered_of(file, translate):
         requested_at = datetime.fromisoformat(answered["at"])
+        on_paper = answered["on_paper"]
     photo = file["result_draft"].get("photo") if "result_draft" in file else None
     for row in rows:
-        groups += [_list_files(document, requested_at, photo) for document in row.papers]
+        groups += [_list_files(document, requested_at, photo, on_paper) for document in row.papers]
     if common["online_forms"]:
         groups.append([Sheet("online-forms", translate("staff-case.online-forms"))])
     if common["evidence"]:
@@ -87,8 +91,11 @@ def list_groups(
     return groups
 
 
-def _list_files(document: dict[str, Any], requested_at: datetime | None, photo: str | None) -> list[Sheet]:
+def _list_files(
+    document: dict[str, Any], requested_at: datetime | None, photo: str | None, on_paper: Sequence[str]
+) -> list[Sheet]:
     sheets = []
+    is_replaced = document["code"] in on_paper and not document["is_handed_in"]
     for number, file in enumerate(document["files"], 1):
         title = document["name"]
         if number > 1:
@@ -96,7 +103,17 @@ def _list_files(document: dict[str, Any], requested_at: datetime | None, photo: 
         is_new = requested_at is not None and datetime.fromisoformat(file["created_at"]) > requested_at
         is_corrected = is_new and file["status"] != "refused"
         is_printed = file["id"] == photo
-        sheets.append(Sheet(file["id"], title, document, file, is_corrected=is_corrected, is_printed=is_printed))
+        sheets.append(
+            Sheet(
+                file["id"],
+                title,
+                document,
+                file,
+                is_corrected=is_corrected,
+                is_printed=is_printed,
+                is_replaced_on_paper=is_replaced,
+            )
+        )
     return sorted(sheets, key=lambda sheet: (sheet.is_refused, sheet.is_rejected, not sheet.is_corrected))
 
 

@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 from chassis.domain.responses.cases import CaseRow
 from chassis.domain.working_days import WORKING
 from gateway.pages.cases.referral_reasons import describe_reasons
-from gateway.web.dates import days_in_words
+from gateway.web.dates import days_in_words, find_extended_day
 from gateway.web.page import Page
 
 _COLOURS: Final = {"submitted": "blue", "accepted": "teal"}
@@ -76,6 +76,8 @@ def _time_left(page: Page, case: CaseRow) -> tuple[str, str]:
     days, state = case.get("working_days_left"), case["due"]["state"]
     if state == "stopped" or days is None:
         return t.office_word("due", "stopped" if state == "stopped" else "none"), "paused"
+    if extended_to := find_extended_day(case["due"]):
+        return t("work.extended-to", day=t.day(extended_to)), "now"
     if state in ("overdue", "escalated"):
         if days < 0:
             return t("work.days-late", days=days_in_words(-days, WORKING, t)), "late"
@@ -119,6 +121,8 @@ def _is_waiting(case: CaseRow) -> bool:
 
 
 def _officer(page: Page, case: CaseRow) -> str:
+    if office := case.get("helping_office"):
+        return page.translate("work.with-office", office=page.translate.pick(office["name"]))
     assigned = case.get("assigned", "nobody")
     if assigned == "me":
         return page.translate("work.by-me")

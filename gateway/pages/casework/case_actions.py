@@ -29,7 +29,7 @@ from gateway.pages.cases import (
 )
 from gateway.pages.cases.action_forms import REASONED, find_form
 from gateway.pages.cases.detail import read_file, show_page
-from gateway.pages.casework import second_officer_confirmation
+from gateway.pages.casework import marked_as_wrong, second_officer_confirmation
 from gateway.pages.casework.applicant_questions import ASK, ASK_BUTTON, warn_of_correction
 from gateway.pages.documents import evidence, missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
@@ -143,6 +143,10 @@ async def _handle_button(page: Page, number: str, action: str, posted: FormData,
         return await show_page(page, number, posted=posted)
     if action in REASONED and not is_confirmed(posted):
         return await _ask_before_refusing(page, number, action, posted)
+    if marked_as_wrong.needs_question(action, posted) and (
+        question := await marked_as_wrong.ask(page, number, action, posted)
+    ):
+        return question
     return await _act(page, number, action, posted)
 
 
@@ -157,7 +161,11 @@ async def _remove_result_file(page: Page, number: str, posted: FormData) -> Resp
 def _action_in(posted: FormData) -> str:
     """Return the name of the action that was chosen. There are two kinds of buttons for it: those named `action` lead
     back to the case, and those named `next` to the next case."""
-    return ASK if ASK_BUTTON in posted else text_in(posted, NEXT) or text_in(posted, "action")
+    if ASK_BUTTON in posted:
+        return ASK
+    if marked_as_wrong.CORRECT_BUTTON in posted:
+        return "request_correction"
+    return text_in(posted, NEXT) or text_in(posted, "action")
 
 
 async def _ask_before_refusing(page: Page, number: str, action: str, posted: FormData, error: str = "") -> Response:
@@ -210,7 +218,10 @@ async def _act(page: Page, number: str, action: str, posted: FormData) -> Respon
         return await _ask_for_more(page, number, action, posted, error)
     if action in just_decided.PASSED_ON and case and _has_left_department(page, case):
         action = just_decided.PASSED_ON[action]
-    return await _redirect_after_action(page, number, action, posted)
+    response = await _redirect_after_action(page, number, action, posted)
+    if case and "offices" in case:
+        just_decided.remember_label(page, response, number, page.translate.pick(case["offices"]["competent"]["name"]))
+    return response
 
 
 def _has_left_department(page: Page, case: CaseView) -> bool:

@@ -6,10 +6,11 @@ from typing import Final
 
 from starlette.responses import Response
 
+from chassis.domain.case_outcome import UNAPPROVED
 from chassis.domain.responses.case_file import CaseFile
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
-from gateway.pages.cases import status_text
+from gateway.pages.cases import action_forms, status_text
 from gateway.pages.cases.applicant_view import NO_OFFICE
 from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.progress_by_code import code_of, url_of
@@ -29,7 +30,6 @@ _TITLES: Final = {
     "lapsed": "counter.lapsed",
 }
 """The title of the receipt for each status that is no plain acceptance."""
-_FAILED: Final = ("not_accepted", "withdrawn", "lapsed")
 _ACCEPTING: Final = ("case.accepted", "case.provisionally-accepted")
 _ENDING_ACCEPTANCE: Final = ("case.not-accepted", "case.lapsed")
 """After these entries of the history, a case has to be accepted again."""
@@ -47,9 +47,10 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
         case=file["case"],
         title=title,
         is_accepted=title != _TITLES["submitted"],
-        has_failed=file["case"]["status"] in _FAILED or file["case"]["decision"] == "refused",
+        has_failed=file["case"].get("outcome") in UNAPPROVED,
         stands=status_text.for_applicant(file, page.translate),
         papers=_document_names(file, page.translate),
+        needed=_list_needed(file, page.translate),
         department=status_text.department_of(file, page.translate),
         office=contacts["office"],
         halls=contacts["halls"][:1],
@@ -83,3 +84,13 @@ def _document_names(file: CaseFile, translate: Catalogue) -> list[str]:
     found, names = file["documents"], document_names(file["item"], translate)
     there = {each["code"] for each in found["asked"] if each["files"]}.union(found["seen"])
     return [name for code, name in names.items() if code in there]
+
+
+def _list_needed(file: CaseFile, translate: Catalogue) -> list[str]:
+    """Return what the applicant still has to bring. Somebody who has only the receipt reads it nowhere else."""
+    if requested := action_forms.missing_of(file, translate):
+        return requested
+    if file["case"]["status"] != "submitted":
+        return []
+    names = document_names(file["item"], translate)
+    return [name for code, name in names.items() if code in file["documents"]["missing"]]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import re
 from contextlib import suppress
+from functools import partial
 from typing import Any, Final
 
 from starlette.responses import RedirectResponse, Response
@@ -12,8 +13,9 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.http.lazy_routes import Router
+from gateway.i18n import Catalogue
 from gateway.pages.cases import company_todos
-from gateway.pages.cases.action_forms import seen_in
+from gateway.pages.cases.action_forms import describe_requested, seen_in
 from gateway.pages.casework.undo_entry import entry_in
 from gateway.pages.counter.act_as_clerk import act, clerk_of
 from gateway.pages.documents.evidence import version_in
@@ -138,6 +140,9 @@ async def _show(page: Page, filters: SearchFilters | None = None, *, status: int
         "counter/visit.html",
         status=status,
         todos=todos,
+        name_requested=partial(_name_requested, page.translate),
+        # only applicants rate, and a company's case has no progress code to rate with
+        may_ask_rating=not (page.actor.is_absent or page.actor.is_company),
         companies=sorted(memberships, key=lambda member: member["company"] not in waiting),
         waiting=waiting,
         services=services,
@@ -152,6 +157,11 @@ async def _show(page: Page, filters: SearchFilters | None = None, *, status: int
         entered=_entered(params.get("case", ""), params.get("entry", "")) if done in (DELIVER, *TAKE) else None,
         fault=error,
     )
+
+
+def _name_requested(translate: Catalogue, paper: dict[str, Any]) -> str:
+    missing = {"label": paper["name"], "reason": paper["reason"], "text": paper["text"] or ""}
+    return describe_requested(missing, {}, translate)
 
 
 def _entered(number: str, entry: str) -> dict[str, str] | None:

@@ -11,7 +11,7 @@ from starlette.responses import Response
 from chassis.domain.responses.objections import MAX_NOTE, Disputable
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
-from gateway.pages.documents.evidence import format_value, source_of
+from gateway.pages.documents.evidence import format_value
 from gateway.questions.record_text import describe_record
 from gateway.rpc.methods import cases
 from gateway.usecases.objections import Objector
@@ -83,7 +83,7 @@ async def _show(
         422 if errors else 200,
         target=target,
         disputable=disputable,
-        source=source_of(disputable["evidence"], page.translate),
+        source=objector.describe_source(disputable),
         values=_format_values(disputable, page.translate),
         recipient=recipient,
         is_for_company=page.actor.is_company,

@@ -88,7 +88,10 @@ def notes(statistics: PublicStatistics, translate: Catalogue) -> list[str]:
 
 
 def measure_good_rate(row: Mapping[str, Any]) -> int | None:
-    """Return the length of a row's bar in percent. A hidden rate and a mere bound have no bar."""
+    """Return the length of a row's bar in percent. A hidden rate and a mere bound have no bar. That of a range
+    ends in its middle."""
+    if upper := row["upper_bounds"].get("good_rate"):
+        return round(50 * float(row["good_rate"] + upper))
     if row["good_rate"] is None or row["bounds"].get("good_rate"):
         return None
     return round(100 * float(row["good_rate"]))

@@ -52,4 +52,6 @@ def _cells(
 
 
 def _share(row: Mapping[str, Any], name: str) -> str:
+    if upper := row["upper_bounds"].get(name):
+        return f"{row[name]}..{upper}"
     return "" if row[name] is None else f"{_SIGNS.get(row['bounds'].get(name), '')}{row[name]}"

@@ -82,5 +82,7 @@ def share(row: Mapping[str, Any], name: str, translate: Catalogue) -> str:
         return "–"
     # with a space at which no line breaks
     percent = f"{row[name] * 100:.4g}\N{NO-BREAK SPACE}%"
+    if upper := row["upper_bounds"].get(name):
+        return f"{row[name] * 100:.4g}–{upper * 100:.4g}\N{NO-BREAK SPACE}%"
     bound = row["bounds"].get(name)
     return translate(f"public-figures.{bound}", share=percent) if bound else percent

@@ -10,6 +10,7 @@ from starlette.responses import JSONResponse, Response
 
 from chassis.domain.responses.drafts import SavedDraft
 from gateway.http.lazy_routes import Router
+from gateway.pages.filing.offline_copy import make_offline_copy
 from gateway.pages.forms import for_whom
 from gateway.pages.forms.chosen_situation import chosen_in
 from gateway.pages.forms.field_names import CHANGED, html_name, question_name
@@ -59,6 +60,8 @@ async def save_changes(page: ThisPage, draft: str) -> Response:
     if {key for key in changes if row_of(key)} - {field.name for part in form.sections for field in part.fields}:
         return JSONResponse({"said": page.translate("rows.gone"), "page": None}, 409)
     payload = _autosave_payload(page, form, saved, changes) | await _hindrances(page, draft, item, changes)
+    if offline_copy := make_offline_copy(page, item, saved):
+        payload["copy"] = offline_copy
     return JSONResponse(payload)
 
 

@@ -14,6 +14,7 @@ from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
 from gateway.pages.filing.decision import with_account_warnings
 from gateway.pages.filing.earlier_answers import word_earlier_answers
+from gateway.pages.filing.offline_copy import make_offline_copy
 from gateway.pages.forms import for_whom
 from gateway.pages.forms.fields import Field, shown_value
 from gateway.pages.forms.repeating_groups import IMPORT, REMOVE, group_of, is_row, page_of_row, with_changes
@@ -240,6 +241,7 @@ async def open_draft(page: Page, draft: str) -> DraftContext:
     # what was just posted has been saved or must be shown again, so the next page says it
     if found.get("needs_verified_identity") and page.request.method == "GET":
         _require_verified(page)
+    page.offline_copy = make_offline_copy(page, found["item"], found["draft"])
     return DraftContext(page, for_whom.add_to_draft(page, found))
 
 

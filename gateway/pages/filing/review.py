@@ -289,6 +289,7 @@ async def _page(
         form = form.with_more_warnings(other_person or {}).with_unseen_warnings(posted)
     if opened.found.get("earlier_answers"):
         form = form.with_earlier_answers_as_warnings()
+    form = for_whom.with_empty_account_warning(form)
     is_at_counter = page.channel is VISIT_CHANNEL
     earlier = (
         await earlier_files(page, {"draft": opened.draft["id"]}, found) if opened.has_documents_on_last_page else {}

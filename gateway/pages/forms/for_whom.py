@@ -1,4 +1,4 @@
-"""Adds the question "for whom?" and the optional account to an item, so that all channels show them as ordinary
+"""Adds the question "for whom?" and the account to an item, so that all channels show them as ordinary
 questions. `cases` says what to ask.
 
 All choices are in one radio group. Selecting "Somebody else" reveals the further choices through CSS. A separate
@@ -19,7 +19,7 @@ from chassis.domain.responses.for_whom import ForWhomQuestion
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.i18n import CATALOGUES
 from gateway.pages.forms.field_names import CHANGED
-from gateway.pages.forms.schema_form import ASKED, NOTES, TITLES, is_short
+from gateway.pages.forms.schema_form import ASKED, NOTES, TITLES, FilledForm, is_short
 from gateway.web.page import Page, text_in
 from onehall.contracts.errors import Fault
 from onehall.contracts.questions import held_licence
@@ -28,6 +28,7 @@ SHOWN: Final = "_for_whom"
 """The key in an item, and the hidden field, that repeat the question. With it, a posted form is read without an RPC."""
 
 _ACCOUNT: Final = "account"
+_REQUIRED_ACCOUNT: Final = "required-account"
 _RETITLED: Final = ("name", "identity-document", "id-number", "birth-date")
 _ANY: Final[ForWhomQuestion] = {"choices": list(fields.CHOICES), "has_account": True}
 
@@ -41,7 +42,8 @@ def add_to_item(
         return item
     choices = question["choices"]
     about_person = _build_choice(page, item, choices, is_required=is_required) if choices else {}
-    about_account = _build_account() if question["has_account"] else {}
+    requires_account = question.get("requires_account", False)
+    about_account = _build_account(is_required=requires_account) if question["has_account"] else {}
     properties = dict(item["form"]["properties"])
     layout = [dict(section) for section in item["layout"]]
     _retitle(properties, layout, [code for code in choices if code in fields.OTHERS_IN_FORM])
@@ -50,10 +52,15 @@ def add_to_item(
         layout.append({"title": _translate("for-whom.payment"), "fields": list(about_account)})
     else:
         layout[0]["fields"] += about_account
+    shown = list(choices)
+    if about_account:
+        shown.append(_ACCOUNT)
+    if requires_account:
+        shown.append(_REQUIRED_ACCOUNT)
     return item | {
         "form": item["form"] | {"properties": properties | about_person | about_account},
         "layout": layout,
-        SHOWN: " ".join([*choices, _ACCOUNT] if about_account else choices),
+        SHOWN: " ".join(shown),
     }
 
 
@@ -61,7 +68,10 @@ def add_as_posted(page: Page, item: dict[str, Any], posted: FormData) -> dict[st
     """Return the item with what the posted page has asked. Scripts and kiosks post single answers."""
     if shown := text_in(posted, SHOWN).split():
         choices = [code for code in dict.fromkeys(shown) if code in fields.CHOICES]
-        return add_to_item(page, item, {"choices": choices, "has_account": _ACCOUNT in shown})
+        question = ForWhomQuestion(
+            choices=choices, has_account=_ACCOUNT in shown, requires_account=_REQUIRED_ACCOUNT in shown
+        )
+        return add_to_item(page, item, question)
     if any(name in fields.FIELDS for name in (*posted, *posted.getlist(CHANGED))):
         return add_to_item(page, item, _ANY)
     return item
@@ -101,6 +111,13 @@ def list_unanswered(posted: FormData, answers: Mapping[str, Any]) -> list[Fault]
     if is_asked and answers.get(fields.CHOICE) not in fields.CHOICES:
         return [Fault(pointer="/for_whom/relation", rule="required", value=True)]
     return []
+
+
+def with_empty_account_warning(form: FilledForm) -> FilledForm:
+    """The last page folds unanswered questions away, unless they have a warning. This one needs no second press."""
+    if form.content.get(fields.ACCOUNT) or any(field.name == fields.ACCOUNT for field in form.wrong_fields):
+        return form
+    return form.with_more_warnings({fields.ACCOUNT: (form.translate("for-whom.no-account"), "")})
 
 
 def has_followed(saved: SavedDraft, sent: Mapping[str, Any]) -> bool:
@@ -169,12 +186,15 @@ def _build_person_field(name: str, key: str, choices: list[str]) -> dict[str, An
     return fields.SCHEMAS[name] | texts | {"x-show-if": {fields.CHOICE: choices}, "x-known": "somebody-else"}
 
 
-def _build_account() -> dict[str, dict[str, Any]]:
+def _build_account(*, is_required: bool) -> dict[str, dict[str, Any]]:
     built = {
         name: fields.SCHEMAS[name] | {"x-title": _translate(f"for-whom.account.{member}")}
         for member, name in fields.PARTS[_ACCOUNT].items()
     }
-    built[fields.ACCOUNT]["x-hint"] = _translate("for-whom.account-hint")
+    built[fields.ACCOUNT]["x-hint"] = _translate("for-whom.transfer-hint" if is_required else "for-whom.account-hint")
+    if is_required:
+        built[fields.ACCOUNT]["x-required"] = True
+        built[fields.HOLDER]["x-required"] = True
     return built
 
 

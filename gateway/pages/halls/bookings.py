@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
-from typing import Any
+from typing import Any, cast
 
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail, Caller, FreeTimes
+from chassis.domain.responses.bookings import DAYS_AHEAD, MAX_OPEN, Booking, BookingDetail, Caller, FreeTimes
 from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.halls import own_bookings
@@ -55,7 +55,7 @@ async def book_time(page: ThisPage, code: str) -> Response:
         else:
             booking = await page.call(cases.book_for_caller, code, time, None)
     except (ActionNotAllowed, InvalidInput) as error:
-        return await _times(page, code, hall, time[:10], _fault(error), **entered)
+        return await _times(page, code, hall, time[:10], _fault(error), existing=_find_existing(error), **entered)
     return RedirectResponse(_url(page, booking), 303)
 
 
@@ -132,7 +132,8 @@ async def _times(page: Page, item: str, hall: str, day: str, fault: str, **value
 
 
 def _render_times(page: Page, offer: FreeTimes, fault: str, **values: Any) -> Response:
-    values = {"moving": None, "typed_caller": "", "contact": Caller(name="", phone=""), "chosen": ""} | values
+    values = {"moving": None, "existing": None} | values
+    values = {"typed_caller": "", "contact": Caller(name="", phone=""), "chosen": ""} | values
     values |= {"is_clerk": bool(_clerks_hall(page)), "origin": _origin(page), "strip": _list_days(page, offer["days"])}
     limits = {"days": DAYS_AHEAD, "most": MAX_OPEN}
     return render(page, "halls/book.html", status=409 if fault else 200, offer=offer, fault=fault, **limits, **values)
@@ -177,7 +178,16 @@ def _clerks_hall(page: Page) -> str | None:
 def _fault(error: ActionNotAllowed | InvalidInput) -> str:
     if isinstance(error, ActionNotAllowed):
         return str(error.args[1])
-    return {"/caller/phone": "phone", "/caller/name": "name"}.get(error.args[0][0]["pointer"], "time")
+    if error.faults[0]["rule"] == "booked":
+        return "booked"
+    return {"/caller/phone": "phone", "/caller/name": "name"}.get(error.faults[0]["pointer"], "time")
+
+
+def _find_existing(error: ActionNotAllowed | InvalidInput) -> Booking | None:
+    """Return the booking that stands in the way of a new one, if the visitor may see it."""
+    if isinstance(error, InvalidInput) and error.faults[0]["rule"] == "booked":
+        return cast("Booking | None", error.faults[0]["value"])
+    return None
 
 
 def _url(page: Page, booking: str) -> str:

@@ -12,6 +12,7 @@ from chassis.domain.working_days import day_of
 from chassis.util import clock
 from gateway import city
 from gateway.rpc.methods import cases
+from gateway.web.link_owners import to_principal
 from gateway.web.page import Page
 from onehall.contracts.authorization import Principal
 from onehall.contracts.errors import ServiceUnavailable
@@ -29,12 +30,7 @@ class ListedBooking:
 
 
 def list_relatives(page: Page) -> list[Principal]:
-    return [
-        Principal(
-            account=mandate["account"], items=[mandate["item"]] if mandate["item"] else [], case=mandate["number"]
-        )
-        for mandate in _list_mandates(page)
-    ]
+    return [to_principal(mandate) for mandate in _list_mandates(page)]
 
 
 async def load(page: Page) -> list[OwnBooking]:
@@ -86,4 +82,4 @@ def _list_memberships(page: Page) -> list[dict[str, Any]]:
 def _list_mandates(page: Page) -> list[dict[str, Any]]:
     if page.acting or not page.channel.is_own_device:
         return []
-    return [entry for entry in page.signed_in.family if entry["kind"] == "acts"]
+    return page.signed_in.mandates

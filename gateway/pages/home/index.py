@@ -14,7 +14,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.cases import Overview
 from gateway.http.lazy_routes import Router
-from gateway.pages.cases import company_todos, todo_links
+from gateway.pages.cases import company_todos, family_todos, todo_links
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.halls import own_bookings
 from gateway.pages.home.cached_sections import FEW, CachedSections, render_sections
@@ -160,6 +160,7 @@ async def show_home(page: ThisPage, filters: Filters) -> Response:
         todos=shown,
         booked_today=today,
         of_companies=of_companies,
+        of_family=family_todos.describe(page, own.get("family", ())),
         is_staff=is_staff(page),
         guide=guide,
     )

@@ -3,12 +3,10 @@ clerk."""
 
 from __future__ import annotations
 
-from typing import Final
-
 from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
-from gateway.pages.ratings.rate_by_code import url_of
+from gateway.pages.ratings.rate_by_code import render_screen, url_of
 from gateway.pages.ratings.rating_form import unavailable_page
 from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage
@@ -16,18 +14,15 @@ from gateway.web.qr_codes import inline_svg
 
 router = Router(prefix="/cases/{number:code}")
 
-SECONDS: Final = 120
-
 
 @router.get("/screen")
 async def show_screen(page: ThisPage, number: str) -> Response:
-    """Show a QR code, which the citizen scans in order to rate on their own phone. After a while, another page replaces
-    it, without scripts."""
+    """Show a QR code, which the citizen scans in order to rate on their own phone, and a button for rating on this
+    screen. Such a rating is marked for auditors, like every one from a clerk's browser."""
     case = await page.call(cases.get_case, number)
     # whoever has brought a written authority must not rate in the place of the applicant
     code = None if page.signed_in.actor.is_absent else case.get("progress_code")
     if code is None:
         return unavailable_page(page, "rating.no-code", f"{page.channel.base}/cases/{number}")
     qr = inline_svg(url_of(page.state.settings.base_url, number, code))
-    headers = {"Refresh": f"{SECONDS}; url=/rate/over"}
-    return page.render("ratings/rating_screen.html", headers=headers, qr=qr, title=case["item_name"])
+    return render_screen(page, qr=qr, title=case["item_name"], number=number, progress_code=code)

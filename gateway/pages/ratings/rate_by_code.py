@@ -1,4 +1,4 @@
-"""Rating a case without signing in, with its number and its code, and reading the answer to an anonymous rating.
+"""Rating a case without signing in, with its number and its code.
 
 Links and QR codes have the code after a `#`. Browsers do not send that part of a URL, so it is in no log. A script
 fills it in.
@@ -6,16 +6,18 @@ fills it in.
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
 from fastapi import Query
 from starlette.responses import Response
 
+from gateway.auth.channels import VISIT_CHANNEL
 from gateway.http.lazy_routes import Router
 from gateway.pages.ratings.rating_form import (
     SCORES,
     RatingInput,
+    answer_url,
     closing_in,
     form_page,
     origin_of,
@@ -23,7 +25,6 @@ from gateway.pages.ratings.rating_form import (
     unavailable_page,
 )
 from gateway.rpc.methods import cases, rating
-from gateway.usecases.feedback_pictures import data_url
 from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import CaseAlreadyRated, Fault, NotFound, TooManyAttempts
@@ -32,6 +33,9 @@ from onehall.contracts.typed import LONGEST_COPY
 router = Router(prefix="/rate")
 
 _MAX_LENGTH = 100
+SCREEN_SECONDS: Final = 120
+AT_COUNTER: Final = "_at_counter"
+"""The name of the hidden field of a rating that a visitor enters on the counter's screen."""
 
 Part = Annotated[str, Query(max_length=_MAX_LENGTH)]
 
@@ -62,8 +66,10 @@ async def show_form(page: ThisPage) -> Response:
     if error_text:
         return _code_form(page, params, 422, error_text)
     is_rating = "rate" in posted
+    is_at_counter = AT_COUNTER in posted
     if not is_rating:
-        typed = RatingInput(params["score"] if params["score"] in SCORES else "")
+        # clerks can read the ratings that have a name
+        typed = RatingInput(params["score"] if params["score"] in SCORES else "", is_anonymous=is_at_counter)
     try:
         shown = await page.rpc.call(cases.get_encounters_by_code, params["number"], params["code"])
     except TooManyAttempts as error:
@@ -71,7 +77,7 @@ async def show_form(page: ThisPage) -> Response:
     except NotFound:
         return _code_form(page, params, 404, page.translate("progress.unknown"))
     if is_rating and not typed.fault and not typed.picture_fault:
-        return await _rate(page, shown, params["encounter"], typed)
+        return await _rate(page, shown, params["encounter"], typed, is_at_counter=is_at_counter)
     listed = (await page.rpc.call(rating.list_encounters, shown))["items"]
     if params["score"] and not params["encounter"]:
         # only invitations have a score in their link. It is for the closing, and is used up with this rating
@@ -80,18 +86,34 @@ async def show_form(page: ThisPage) -> Response:
         matching = [each for each in listed if params["encounter"] in ("", str(each["sequence"]))]
     unrated = [each for each in matching if not each["is_rated"]]
     if not unrated:
-        return unavailable_page(page, "rating.used" if matching else "rating.unknown", status=409 if matching else 404)
-    return _form(page, shown, unrated[-1], params, typed, typed.fault if is_rating else None)
+        back = f"{VISIT_CHANNEL.base}/cases/{params['number']}" if is_at_counter else ""
+        if matching:
+            return unavailable_page(page, "rating.used", back)
+        return unavailable_page(page, "rating.unknown", back, 404)
+    return _form(
+        page, shown, unrated[-1], params, typed, typed.fault if is_rating else None, is_at_counter=is_at_counter
+    )
 
 
-async def _rate(page: Page, shown: dict[str, Any], encounter: str, typed: RatingInput) -> Response:
+async def _rate(
+    page: Page, shown: dict[str, Any], encounter: str, typed: RatingInput, *, is_at_counter: bool
+) -> Response:
     if not (encounter.isascii() and encounter.isdecimal()):
         return unavailable_page(page, "rating.unknown", status=404)
     try:
         given = await page.rpc.call(rating.rate_encounter, shown, int(encounter), typed.to_payload(), origin_of(page))
     except CaseAlreadyRated:
         return unavailable_page(page, "rating.used")
+    if is_at_counter:
+        # the same page after every score, because the clerk may see it
+        return render_screen(page, code=given["code"], answer_page=answer_url(page))
     return thanks(page, given)
+
+
+def render_screen(page: Page, **values: Any) -> Response:
+    """Respond with a page for the counter's screen, which another one replaces after a while, without scripts."""
+    headers = {"Refresh": f"{SCREEN_SECONDS}; url=/rate/over", "Cache-Control": "no-store"}
+    return page.render("ratings/rating_screen.html", headers=headers, **values)
 
 
 def _form(
@@ -101,8 +123,12 @@ def _form(
     params: dict[str, str],
     typed: RatingInput,
     field_error: Fault | None,
+    *,
+    is_at_counter: bool,
 ) -> Response:
     hidden_fields = {"number": params["number"], "code": params["code"], "encounter": str(encounter["sequence"])}
+    if is_at_counter:
+        hidden_fields[AT_COUNTER] = "1"
     return form_page(
         page,
         typed,
@@ -114,6 +140,7 @@ def _form(
         back="",
         hidden=hidden_fields | {"rate": "1"},
         may_be_anonymous=True,
+        is_at_counter=is_at_counter,
         posted=hidden_fields | {"score": typed.score},
     )
 
@@ -122,29 +149,7 @@ def _code_form(page: Page, params: dict[str, str], status: int = 200, error: str
     return page.render("ratings/rate.html", status, asked=params, fault=error)
 
 
-@router.get("/answer")
-async def ask_for_code(page: ThisPage) -> Response:
-    return page.render("ratings/rating_answer.html", rating=None, fault="")
-
-
-@router.post("/answer")
-async def show_answer(page: ThisPage) -> Response:
-    """Show an anonymous rating and the department's answer to somebody who has entered the rating's code."""
-    posted = await page.form()
-    code, reply = text_in(posted, "code")[:LONGEST_COPY], text_in(posted, "reply")[:_MAX_LENGTH]
-    try:
-        if reply:
-            given = await page.rpc.call(rating.reply_to_answer, code, reply)
-        else:
-            given = await page.rpc.call(rating.get_anonymous_rating, code)
-    except NotFound:
-        return page.render("ratings/rating_answer.html", 404, rating=None, fault=page.translate("rating.code-unknown"))
-    store = page.state.files.store
-    pictures = [await data_url(store, each) for each in given.get("pictures", ())]
-    return page.render("ratings/rating_answer.html", rating=given, pictures=pictures, fault="", posted={"code": code})
-
-
 @router.get("/over")
 async def show_end(page: ThisPage) -> Response:
     """Show the page that replaces the QR code on a screen at the counter after a while."""
-    return page.render("ratings/rating_screen.html", qr="", title={})
+    return page.render("ratings/rating_screen.html")

@@ -143,7 +143,7 @@ def form_page(page: Page, typed: RatingInput, field_error: Fault | None = None, 
         scores=SCORES,
         complaining=COMPLAINING,
         accepted=ACCEPTED,
-        may_add_pictures=page.channel is not KIOSK_CHANNEL,
+        may_add_pictures=page.channel is not KIOSK_CHANNEL and not values.get("is_at_counter"),
         praising=PRAISING,
         abouts=ABOUT,
         typed=typed,
@@ -174,13 +174,18 @@ def _is_clerk(actor: Actor) -> bool:
 
 
 def thanks(page: Page, rating: Mapping[str, Any], back: str = "", next_step: str = "rating.passed-on") -> Response:
-    """Respond with the page that thanks for a rating. After an anonymous one, the page shows the code with which its
-    author can read the department's answer. This is the only time that it is shown. `next_step` is the key of the
-    text that says who gets a good rating."""
+    """Respond with the page that thanks for a rating. If the rating has a code, with which its author can read the
+    department's answer, this is the only time that it is shown. `next_step` is the key of the text that says who gets
+    a good rating."""
     headers = {"Cache-Control": "no-store"}
     given = {"code": rating.get("code"), "answer_by": rating.get("answer_by"), "is_good": rating.get("score", 0) > 3}
     given["held"] = rating.get("held")
+    given["answer_page"] = answer_url(page)
     return page.render("ratings/rating_given.html", headers=headers, back=back, over="", next_step=next_step, **given)
+
+
+def answer_url(page: Page) -> str:
+    return f"{page.state.settings.base_url}/rate/answer"
 
 
 def unavailable_page(page: Page, key: str, back: str = "", status: int = 409) -> Response:

@@ -236,9 +236,10 @@ def _compare(row: Row, figure: Figure, report: Report) -> Cell:
     texts = (value.format(figure), before.format(figure))
     is_incomplete = report.awaits_ratings(report.month) if figure is RATED else report.is_partial
     is_too_early = figure.unit == "count" and is_incomplete
-    if value.exact is None or before.exact is None or is_too_early or len(set(texts)) == 1:
+    now, then = value.span, before.span
+    if now is None or then is None or now.overlaps(then) or is_too_early or len(set(texts)) == 1:
         return Cell(*texts, direction="", verdict="")
-    change = value.exact - before.exact
+    change = now.middle - then.middle
     verdict = ""
     if figure.better:
         verdict = "better" if change * figure.better > 0 else "worse"
@@ -253,8 +254,8 @@ def _draw(report: Report, figure: Figure, kind: str, rows: Sequence[Row]) -> Cha
     unranked = []
     for row in rows:
         share = row.current.read(figure)
-        if share.exact is not None:
-            bars.append(Bar(row.name, round(share.exact * 100, 2), _compare(row, figure, report)))
+        if share.span is not None:
+            bars.append(Bar(row.name, round(share.span.middle * 100, 2), _compare(row, figure, report)))
         elif share.number is not None:
             unranked.append(Unranked(row.name, share.format(figure)))
     unranked_note = translate("report.unranked") if unranked else ""

@@ -58,21 +58,44 @@ ALL: Final = (*SHOWN, LATE, BAD)
 
 
 @dataclass(frozen=True, slots=True)
+class Span:
+    low: float
+    high: float
+
+    @property
+    def middle(self) -> float:
+        return (self.low + self.high) / 2
+
+    def overlaps(self, other: Span) -> bool:
+        return self.low <= other.high and other.low <= self.high
+
+
+@dataclass(frozen=True, slots=True)
 class Value:
     """`number` is None if it is unknown. With a `sign`, it is only a limit, because the exact one could reveal who
-    has rated. `placeholder` is shown for an unknown number."""
+    has rated. `placeholder` is shown for an unknown number. With `upper`, it is the beginning of a range."""
 
     number: float | None = None
     sign: str = ""
     placeholder: str = "–"
+    upper: float | None = None
 
     @property
     def exact(self) -> float | None:
         return None if self.sign else self.number
 
+    @property
+    def span(self) -> Span | None:
+        """Where the real value lies. A mere limit has none."""
+        if self.number is None or (self.sign and self.upper is None):
+            return None
+        return Span(self.number, self.upper or self.number)
+
     def format(self, figure: Figure) -> str:
         if self.number is None:
             return self.placeholder
+        if self.upper is not None:
+            return f"{round(self.number * 100, 1):g}–{round(self.upper * 100, 1):g}%"
         if figure.unit != "share":
             return f"{self.sign}{self.number:,}"
         percent = round(self.number * 100, 1)
@@ -122,4 +145,5 @@ class MonthFigures:
             if self.pending_label:
                 return Value(placeholder=self.pending_label)
             return Value(self.smallest_count, "<")
-        return Value(number, _BOUND_SIGNS.get(self.ratings["bounds"].get(figure.name, ""), ""))
+        sign = _BOUND_SIGNS.get(self.ratings["bounds"].get(figure.name, ""), "")
+        return Value(number, sign, upper=self.ratings["upper_bounds"].get(figure.name))

@@ -1,6 +1,7 @@
 """The twelve months of a key figure: their values, and the line that the page and the PDF draw through them.
 
-Only an exact and complete value is a point. Every other month is a gap, because a line through it would be a guess.
+A complete value is a point, and a range is drawn at its middle. Every other month is a gap, because a line through it
+would be a guess.
 """
 
 from __future__ import annotations
@@ -94,7 +95,7 @@ def _list_numbers(report: Report, figure: Figure) -> list[float | None]:
     numbers = []
     for month, value in read_history(report, figure).items():
         is_growing = figure.unit == "count" and (month == report.this_month or report.cases["is_counting"])
-        numbers.append(None if is_growing else value.exact)
+        numbers.append(None if is_growing or value.span is None else value.span.middle)
     return numbers
 
 

@@ -11,7 +11,7 @@ from chassis.domain.withholding import find_withholding
 from gateway.i18n import Catalogue
 from gateway.printing.typesetting import qr, script_of
 from gateway.questions.answer_text import answer_in_words, in_words, mark_statement
-from onehall.contracts.collection import PAYMENT, UNANNOUNCED, WITHOUT_PAPER
+from onehall.contracts.collection import PAYMENT, TO_DISPATCH, UNANNOUNCED, WITHOUT_PAPER
 
 _LONG_TITLE: Final = 24
 _MAX_COLUMNS: Final = 5
@@ -186,6 +186,8 @@ def _collection_lines(printed: dict[str, Any], translate: Catalogue) -> list[str
         return []
     if printed.get("collection") == UNANNOUNCED:
         return [translate("result.on-paper-unannounced")]
+    if printed.get("collection") in TO_DISPATCH:
+        return [translate(f"result.on-paper-{printed['collection']}", name=name)]
     ways = [way for way in ("counter", "post") if way in printed["delivery"]]
     return [translate(f"result.on-paper-{'-'.join(ways)}", name=name)] if ways else []
 

@@ -1,6 +1,6 @@
-// What the app keeps on this device: what was typed without a network, the certificates that people want to have here,
-// and the empty forms of items that were opened. The first two are kept separately for each account. For this, scripts
-// get an id of the account that does not show whose it is.
+// What the app keeps on this device: what was typed without a network, copies of the drafts that were opened, the
+// certificates that people want to have here, and the empty forms of items that were opened. All but the forms belong to
+// one account. For this, scripts get an id of the account that does not show whose it is.
 const DATABASE = "onehall-app";
 const OFFLINE = "/app/offline";
 const FORMS = `${OFFLINE}/items/`;
@@ -51,9 +51,35 @@ export const keepCertificate = async (certificate) =>
   saveCertificates([certificate, ...(await otherCertificates(certificate.number))]);
 export const dropCertificate = async (number) => saveCertificates(await otherCertificates(number));
 
+// A copy has the answers of a draft that the gateway has saved (gateway/pages/filing/offline_copy.py). It is only shown, and
+// never sent. Like a certificate, it is deleted when another person uses this device.
+const COPIES = "copies";
+const isRecent = ({ at }) => at > Date.now() - FORGOTTEN_AFTER;
+
+// Changes the copies in one transaction, unless this account has signed out in the meantime. Returns them, the latest first.
+const changeCopies = async (account, change) => {
+  let copies = [];
+  await within("facts", "readwrite", (facts) => {
+    const owner = facts.get("account");
+    facts.get(COPIES).onsuccess = ({ target }) => {
+      if (!account || owner.result !== account) return;
+      copies = change((target.result ?? []).filter(isRecent));
+      facts.put(copies, COPIES);
+    };
+    return owner;
+  });
+  return copies;
+};
+export const copiesOf = (account) => changeCopies(account, (copies) => copies);
+export const keepCopy = (account, copy) =>
+  changeCopies(account, (copies) => [{ ...copy, at: Date.now() }, ...copies.filter(({ id }) => id !== copy.id)]);
+export const dropCopies = (account, ids) => changeCopies(account, (copies) => copies.filter(({ id }) => !ids.includes(id)));
+
 // This is one transaction, since the visitor may leave the page at any moment.
 export const noteAccount = (account) => within("facts", "readwrite", (facts) => {
-  facts.get("account").onsuccess = ({ target }) => { if (target.result !== account) facts.put([], CERTIFICATES); };
+  facts.get("account").onsuccess = ({ target }) => {
+    if (target.result !== account) for (const name of [CERTIFICATES, COPIES]) facts.put([], name);
+  };
   return facts.put(account, "account");
 });
 

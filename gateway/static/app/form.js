@@ -1,6 +1,6 @@
-// Lets people fill in an empty form without a network. What they type stays on this device and is sent as soon as
+// Lets people begin or continue a draft without a network. What they type stays on this device and is sent as soon as
 // possible. They can continue typing in the meantime.
-import { draftsOf, drop, keep, lastAccount, newId } from "./device.js";
+import { copiesOf, draftsOf, drop, keep, lastAccount, newId } from "./device.js";
 import { show } from "./fields.js";
 import { keepLostAnswers } from "./lost.js";
 import { sendKept } from "./sending.js";
@@ -13,12 +13,14 @@ const NEW = "new";
 
 const fillIn = async (account) => {
   const requestedId = location.hash.slice(1);
-  const begun = (await draftsOf(account)).find((each) => (requestedId ? each.id === requestedId : each.item === words.item));
-  const id = !requestedId || requestedId === NEW ? newId() : requestedId;
-  const draft = begun ?? { id, account, item: words.item, version: words.version, base: 0, fields: {}, page: newId(), saves: 0 };
+  const isRequested = (each) => (requestedId ? each.id === requestedId : each.item === words.item);
+  const begun = (await draftsOf(account)).find(isRequested);
+  const copy = (await copiesOf(account)).find(begun ? (each) => each.id === begun.id : isRequested);
+  const { id, version, base } = copy ?? { id: !requestedId || requestedId === NEW ? newId() : requestedId, version: words.version, base: 0 };
+  const draft = begun ?? { id, account, item: words.item, version, base, fields: {}, page: newId(), saves: 0 };
   // phones load a page again by themselves, and this must remain the same draft
   history.replaceState(null, "", `#${draft.id}`);
-  for (const [name, values] of Object.entries(draft.fields)) show(form, name, values);
+  for (const [name, values] of Object.entries({ ...copy?.fields, ...draft.fields })) show(form, name, values);
 
   // in another tab, this person may have signed out since, or another one may have signed in
   const keepOrLeave = async () => {

@@ -20,6 +20,9 @@ export const keepLostAnswers = async () => {
   noteAnswers(null);
 };
 
+// Returns whether this tab has a form that was typed into, and has not arrived.
+export const hasUnsentForm = () => sessionStorage.getItem(PLACE) !== null;
+
 // Notes that a form has perhaps not arrived. Returns the URL of the form's page.
 export const lostForm = () => {
   const kept = JSON.parse(sessionStorage.getItem(PLACE)) ?? {};

@@ -1,11 +1,14 @@
 // Runs on every page of the app. It registers the worker, keeps what is needed without a network, sends what was typed
 // without one, and offers to install the app. `#device` has the id of the signed-in account for scripts.
-import { draftsOf, forget, keepForm, noteAccount, speak } from "./device.js";
+import { draftsOf, keepCopy, keepForm, noteAccount, speak } from "./device.js";
 import { noteAnswers } from "./lost.js";
-import { isReachable, sendOnlyWithNetwork } from "./pressing.js";
-import { sendKept } from "./sending.js";
+import { sendOnlyWithNetwork } from "./pressing.js";
+import { dropOldCopies, sendKept } from "./sending.js";
+import { isSigningOut, offerSignOut } from "./sign-out.js";
 import { watch } from "./watching.js";
 
+// the start page, and the pages that follow when a draft was filed or deleted
+const AFTER_A_DRAFT = /^\/app\/($|cases|joint)/;
 const banner = document.getElementById("device");
 const account = banner?.dataset.account;
 const form = document.querySelector("form[data-draft]");
@@ -53,16 +56,7 @@ const sendWhatWaits = async (putBack) => {
   location.replace(`/app/drafts/${begunHere}/questions/all`);
 };
 
-// wide screens have the button in the header, and phones on the page "me"
-for (const signOut of document.querySelectorAll('form[action="/app/logout"]')) {
-  signOut.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    await forget().catch(() => {});
-    if (await isReachable()) signOut.submit();
-    else location.assign("/app/");
-  });
-}
-
+offerSignOut();
 sendOnlyWithNetwork(document.querySelector("script[data-not-sent]").dataset.notSent);
 
 const prepareWorker = async () => {
@@ -75,13 +69,17 @@ const begin = async () => {
   offerToInstall();
   // on a bad network this may take minutes. Meanwhile the device must know who is signed in, and keep what they type
   const prepared = prepareWorker();
-  if (!account) return;
+  if (!account || isSigningOut()) return;
   // the gateway has answered, so it also has the answers that were sent with the previous page
   noteAnswers(null);
+  form?.addEventListener("draft-copied", ({ detail }) => { void keepCopy(account, detail); });
   const [, putBack] = await Promise.all([noteAccount(account), form && watch(form, account, banner.dataset.kept)]);
+  const copy = JSON.parse(banner.dataset.copy ?? "null");
+  if (copy) await keepCopy(account, copy);
   await sendWhatWaits(putBack);
   await putBack?.();
-  const item = location.pathname.match(/^\/app\/items\/([\w-]+)/)?.[1];
+  if (AFTER_A_DRAFT.test(location.pathname)) await dropOldCopies(account).catch(() => {});
+  const item = copy?.item ?? location.pathname.match(/^\/app\/items\/([\w-]+)/)?.[1];
   if (!item) return;
   await prepared;
   await navigator.serviceWorker?.ready;

@@ -4,7 +4,7 @@
 const TIMEOUT = 10000;
 
 export const isReachable = () =>
-  fetch("/app/worker.js", { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout?.(TIMEOUT) }).then(() => true, () => false);
+  fetch("/app/worker.js", { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout?.(TIMEOUT) }).then(({ ok }) => ok, () => false);
 
 // `message` is a text for people whose form was not sent. It stays in the form, and the other scripts are notified by the event
 // "press-unsent". This must be the last script that hears of the press, since others may answer it themselves.

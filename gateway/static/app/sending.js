@@ -1,7 +1,7 @@
 // Sends what was typed without a network, but only for the account that typed it. The gateway says who is signed in and
 // adds a seal, and refuses data with another account's seal. The id of a draft was created on the device, so a draft
 // that is sent twice is saved once.
-import { draftsOf, drop, keep } from "./device.js";
+import { copiesOf, draftsOf, drop, dropCopies, keep, keepCopy } from "./device.js";
 
 const TIMEOUT = 30000;
 
@@ -34,6 +34,7 @@ const send = async (draft, opener) => {
     if (response.status === 404 && payload.page) await drop(draft.id);
     return { draft, refused: { text: payload.said ?? payload.detail, page: payload.page } };
   }
+  if (payload.copy) await keepCopy(draft.account, payload.copy);
   const asked = payload.conflicts.map(({ field }) => field);
   // another device has answered these questions, too. The draft's own page asks which answer to keep
   if (asked.length) await keep({ ...draft, fields: only(draft.fields, asked), isAsked: true });
@@ -41,8 +42,21 @@ const send = async (draft, opener) => {
   return { draft, revision: payload.revision, changed: payload.changed, asked };
 };
 
+const askWho = (query = "") =>
+  fetch(`/app/who${query}`, { headers: { Accept: "application/json" }, signal: AbortSignal.timeout?.(TIMEOUT) });
+
+// Deletes the copies of drafts that were filed or deleted, on this device or another one.
+export const dropOldCopies = async (account) => {
+  const copied = (await copiesOf(account)).map(({ id }) => id);
+  if (!copied.length) return;
+  const response = await askWho("?with_drafts=true");
+  if (!response.ok) return;
+  const { drafts } = await response.json();
+  await dropCopies(account, copied.filter((id) => !drafts.includes(id)));
+};
+
 const sendAll = async (sent) => {
-  const response = await fetch("/app/who", { headers: { Accept: "application/json" }, signal: AbortSignal.timeout?.(TIMEOUT) });
+  const response = await askWho();
   if (!response.ok) return;
   const { account, opener } = await response.json();
   for (const draft of await draftsOf(account)) if (!draft.isAsked) sent.push(await send(draft, opener));

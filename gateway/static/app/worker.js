@@ -1,9 +1,18 @@
-// The worker of the app. Without a network, it supplies the app's files, a page that says so, and the empty forms of
-// items that were opened. The gateway adds `KEPT` before this text. Pages with personal data are never cached.
+// The worker of the app. It supplies the app's files. If the network is off or hangs, or the platform is down, it also
+// supplies a page that says so, and the empty forms of items that were opened. The gateway adds `KEPT` before this text.
+// Pages with personal data are never cached.
 const CACHES = "onehall-app-";
 const CACHE = CACHES + KEPT.version;
 // the scripts and style sheets that a page links
 const LINKED = /\/static\/v-[\w/.-]+\.(?:js|css)(?:\?colour=\w+)?/g;
+// the start page, and the pages from there to a certificate
+const TO_CERTIFICATES = /^\/app\/(me|certificates(\/[\w-]+)?)?$/;
+// here the kept page says that the sign-out has worked on this device (app/sign-out.js)
+const SIGNED_OUT = "/app/signed-out";
+const OUTAGES = [502, 503, 504];
+// how many milliseconds a page may take before the kept one is shown
+const SHORT_WAIT = 4000;
+const LONG_WAIT = 20000;
 
 const cachesOfTheApp = async () => (await caches.keys()).filter((name) => name.startsWith(CACHES));
 
@@ -69,6 +78,49 @@ const keptPage = async ({ pathname }) => {
   return (item && await cache.match(`${KEPT.offline}/items/${item}`)) || (await cache.match(KEPT.offline)) || Response.error();
 };
 
+// device.js owns the database, so this must not create it
+const hasCertificates = () => new Promise((resolve) => {
+  const request = indexedDB.open("onehall-app");
+  request.onupgradeneeded = () => request.transaction.abort();
+  request.onerror = () => resolve(false);
+  request.onsuccess = ({ target: { result: database } }) => {
+    database.transaction("facts").objectStore("facts").get("certificates").onsuccess = ({ target }) => resolve(target.result?.length > 0);
+    database.close();
+  };
+});
+
+const sleep = (milliseconds) => new Promise((resolve) => { setTimeout(resolve, milliseconds); });
+
+// whether the last page came from the cache. People who go on from there should not wait long for each further page
+let isDown = false;
+
+const timeOut = async (url) => {
+  await sleep(SHORT_WAIT);
+  const isUrgent = isDown || url.pathname === SIGNED_OUT || (TO_CERTIFICATES.test(url.pathname) && await hasCertificates());
+  if (!isUrgent) await sleep(LONG_WAIT - SHORT_WAIT);
+};
+
+// Returns nothing if the platform is down. The gateway's own error page stays, since it says more and has the app's tabs.
+// Only on the way to a certificate, and after a sign-out, is the kept page more useful.
+const fetchPage = async (request, url) => {
+  const response = await fetch(request);
+  const isToCertificates = TO_CERTIFICATES.test(url.pathname);
+  const isOfGateway = response.headers.has("Content-Language");
+  if (OUTAGES.includes(response.status) && (isToCertificates || url.pathname === SIGNED_OUT || !isOfGateway)) return undefined;
+  // a connection can also hang in the middle of a page
+  if (isToCertificates) await response.clone().blob();
+  return response;
+};
+
+const openPage = async (request, url) => {
+  // "Try again" waits as long as the browser does, or no page would ever open on a very slow network
+  const isRetry = request.referrer === url.origin + url.pathname + url.search;
+  const fetched = fetchPage(request, url).catch(() => undefined);
+  const response = await (isRetry ? fetched : Promise.race([fetched, timeOut(url)]));
+  isDown = !response;
+  return response ?? keptPage(url);
+};
+
 self.addEventListener("install", (event) => event.waitUntil(install()));
 self.addEventListener("activate", (event) => event.waitUntil(activate()));
 self.addEventListener("fetch", (event) => {
@@ -77,8 +129,9 @@ self.addEventListener("fetch", (event) => {
   if (request.method !== "GET") return;
   const url = new URL(request.url);
   if (request.mode === "navigate") {
-    event.respondWith(fetch(request).catch(() => keptPage(url)));
+    event.respondWith(openPage(request, url));
   } else if (url.origin === self.location.origin && KEPT.files.includes(url.pathname + url.search)) {
-    event.respondWith(fetch(request).catch(async () => (await caches.match(request)) ?? Response.error()));
+    // a file that has changed has another URL, so no page has to wait for the network
+    event.respondWith(caches.match(request).then((kept) => kept ?? fetch(request)));
   }
 });

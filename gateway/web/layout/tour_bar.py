@@ -49,7 +49,7 @@ class Stop:
     done_at: str = ""
     """A pattern for the URL that follows the stop's task."""
     done_in: str = ""
-    """The case's decision or status after the task, if the URL does not change."""
+    """The case's outcome or status after the task, if the URL does not change."""
     command: str = ""
     get_site_url: Callable[[], str | None] | None = None
     """Finds the other site that the bar links to. Only a local platform runs these."""
@@ -131,7 +131,7 @@ class TourBar:
         return None
 
     def is_done(self, status: str | None) -> bool:
-        """`status` is the decision or status of the case on this page, if there is one."""
+        """`status` is the outcome or status of the case on this page, if there is one."""
         if self.stop.done_at:
             return re.search(self.stop.done_at, f"{self.path}?{self.query}") is not None
         return bool(status) and status == self.stop.done_in and self.instruction is not None

@@ -128,7 +128,7 @@ def test_each_month_has_an_exact_share_of_good_ratings_also_after_a_second_run(r
     make_snapshot(tx)
     history = get_rating_report(tx, "2019-12", "511600")["history"]
     assert history["2019-12"]["rated"] == 185
-    assert [month for month, total in history.items() if not total["good_rate"] or "good_rate" in total["bounds"]] == []
+    assert [month for month, total in history.items() if "good_rate" not in total["upper_bounds"]] == []
 
 
 def test_an_interrupted_year_resumes_where_it_ended(session, rating_session):

@@ -14,7 +14,7 @@ from tests.support.repository import ROOT
 
 CALLS = {
     "filing": {"gateway": 580, "services": 1660},
-    "home page": {"gateway": 2080, "services": 555},
+    "home page": {"gateway": 2160, "services": 865},
     "worklist": {"gateway": 2280, "services": 1210},
     "officer's case page": {"gateway": 5750, "services": 3600},
     "citizen's case page": {"gateway": 5030, "services": 1100},

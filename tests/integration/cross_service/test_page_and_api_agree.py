@@ -124,6 +124,18 @@ def approved(desk: Desk) -> None:
     desk.approve_anyway()
 
 
+def sent_from_hall(desk: Desk) -> None:
+    desk.sql(
+        "UPDATE cases SET filed_hall = 'chengdu-centre', papers = 'under-way' WHERE number = :number",
+        number=desk.number,
+    )
+
+
+def approved_for_hall(desk: Desk) -> None:
+    sent_from_hall(desk)
+    approved(desk)
+
+
 def refused(desk: Desk) -> None:
     desk.act("accept_and_refuse", note=REASON)
 
@@ -196,6 +208,10 @@ GAPS = [
         page={"reason": "hearing", "on": "2026-03-08", "where": "二号厅"},
         path="/appointment",
     ),
+    Gap("transfer", ["/to required"], api={"note": REASON}, page={"note": REASON}),
+    Gap("deliver", ["/way required"], approved, page={"deliver.choice": None}),
+    Gap("receive_papers", ["CaseChanged"], sent_from_hall, is_outdated=True),
+    Gap("pass_on", ["CaseChanged"], approved_for_hall, is_outdated=True),
     Gap("claim", ["CaseChanged"], is_outdated=True),
     Gap("resume", ["CaseChanged"], suspended, is_outdated=True),
     Gap("announce_collection", ["CaseChanged"], approved, {"result": {"collection": "announced"}}, is_outdated=True),

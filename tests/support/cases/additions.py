@@ -46,6 +46,10 @@ class Department(LinkDriver):
         self.citizen = Actor(str(uuid.uuid4()), client, scopes=("cases",), acr=3)
         return {"full_name": "陈大山", "id_number": new_id_number()}
 
+    def name_account(self, **for_whom):
+        """Return `for_whom` with an account that no other case has."""
+        return for_whom | {"account": {"number": f"62{uuid.uuid4().int % 10**17:017}", "holder": "陈大山"}}
+
     def apply_for(self, code, answers, uploads=(), **options):
         draft = self.begin(code, **answers)
         for document in uploads:

@@ -107,4 +107,6 @@ class Withdrawals(Department):
     def submit(self, draft, **answers):
         self.upload({"draft": draft}, "m-0")
         form = {"last_employer": "示例厂"} | self.call("get_draft", draft)["draft"]["form"] | answers
-        return self.call("submit_application", self.item, form, draft)["number"]
+        return self.call("submit_application", self.item, form, draft, options={"for_whom": self.name_account()})[
+            "number"
+        ]

@@ -34,8 +34,11 @@ class Office(Hall):
         super().__init__(database)
         self.catalogue = Catalogue(items)
         self.become("陈大山")
-        self.rpc.answers["identity.get_web_session"] = web_session(**claims_of(self.officer))
         self.rpc.answers["rating.list_encounters"] = {"items": []}
+        self.open_session()
+
+    def open_session(self):
+        self.rpc.answers["identity.get_web_session"] = web_session(**claims_of(self.officer))
         self.client.cookies.set("onehall_web", str(uuid.uuid4()))
 
     def become(self, name):

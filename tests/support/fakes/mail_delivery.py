@@ -17,7 +17,7 @@ from chassis.domain.responses.bookings import BookingNotice
 from services.notify import store
 from services.notify.channels.base import Provider
 from services.notify.channels.mail import Mail, MailSettings
-from services.notify.contact_and_case_client import Contact
+from services.notify.contact_and_case_client import Contact, Matter
 from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences import commands as preference_commands
 from services.notify.rendering import CaseState
@@ -135,6 +135,9 @@ class Directory:
             for subject in subjects
             if subject != "gone"
         }
+
+    def agents(self, matters: Collection[Matter]) -> dict[Matter, list[str]]:
+        return {}
 
     def bookings(self, ids: Collection[str]) -> dict[str, BookingNotice]:
         return {}

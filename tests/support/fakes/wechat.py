@@ -23,6 +23,7 @@ class Account:
     """
 
     def __init__(self) -> None:
+        self.followers = {WANG}
         self.tokens = 0
         self.valid: set[str] = set()
         self.sent: list[dict[str, Any]] = []
@@ -84,7 +85,7 @@ class Account:
         return {"access_token": f"token-{self.tokens}", "expires_in": 7200}
 
     def send(self, body: dict[str, Any]) -> dict[str, Any]:
-        if body["touser"] != WANG:
+        if body["touser"] not in self.followers:
             return {"errcode": 40003, "errmsg": "invalid openid"}
         self.sent.append(body)
         return {"errcode": 0, "errmsg": "ok", "msgid": 200_000_000 + len(self.sent)}

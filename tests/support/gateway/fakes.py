@@ -20,7 +20,9 @@ from joserfc.jwk import ECKey, KeySet
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseDetail, CaseRow, HistoryEntry
 from chassis.domain.responses.documents import DocumentsView
+from chassis.domain.responses.offices import Office
 from chassis.domain.responses.result_drafts import ResultDraft
+from chassis.domain.responses.result_paper import CollectionPlace
 from chassis.webhooks.ssrf_guard import HostNotFound
 from gateway.http.head_requests import require_read_only
 from gateway.http.webhook_url_check import WebhookUrlChecker
@@ -215,6 +217,18 @@ RESULT_DRAFT: ResultDraft = {
     "public_holder": ["何**"],
     "public_titles": [],
 }
+OFFICE: Office = {
+    "department": "civil-affairs",
+    "region": "511602",
+    "name": {"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"},
+}
+PLACE: CollectionPlace = {
+    "hall": "here",
+    "name": {"zh-Hans": "东区大厅", "en": "East hall"},
+    "address": {"zh-Hans": "大街1号", "en": "1 Main Street"},
+    "hours": {"zh-Hans": "仅周一", "en": "Mondays only"},
+    "phone": "0826-5550100",
+}
 FILE: CaseFile = {
     "result_draft": RESULT_DRAFT,
     "case": CASE,
@@ -226,6 +240,7 @@ FILE: CaseFile = {
     "actions": ["withdraw"],
     "joint": None,
     "crossing": None,
+    "offices": {"competent": OFFICE, "helping": None},
     "evidence": [],
     "choices": {},
     "notes": [],

@@ -81,7 +81,7 @@ def case_report(**changes):
 def ratings(rated=200, bad=10, settled=0.5, **bounds):
     good = round(1 - bad / rated, 4) if rated and bad else None
     shares = {"good_rate": good, "answered_rate": settled, "settled_rate": settled}
-    return {"rated": rated, "bad": bad, **shares, "bounds": bounds}
+    return {"rated": rated, "bad": bad, **shares, "bounds": bounds, "upper_bounds": {}}
 
 
 def month_of_ratings(month, **changes):

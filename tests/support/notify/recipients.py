@@ -15,10 +15,10 @@ from chassis.db.database import Database
 from chassis.domain.responses.bookings import BookingNotice
 from chassis.util import request_context
 from onehall.contracts.actors import Actor
-from services.notify import delivery_receipts, store
+from services.notify import agent_notices, delivery_receipts, store
 from services.notify.channels.base import Message, NotSent, Receipt, Unreachable
 from services.notify.channels.letter import Letter
-from services.notify.contact_and_case_client import Contact
+from services.notify.contact_and_case_client import Contact, Matter
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import LETTER, MAIL, NOTIFICATION_CHANNELS, SMS, WECHAT
 from services.notify.kinds.topics import DIGEST
@@ -95,6 +95,7 @@ class Register:
     def __init__(self) -> None:
         self.people: dict[str, Contact] = {}
         self.cases: dict[str, CaseState] = {}
+        self.mandates: dict[str, list[str]] = {}
         self.reported: dict[str, str] = {}
 
     def report_reached(self, results: Mapping[str, str], about: str) -> None:
@@ -102,6 +103,9 @@ class Register:
 
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
         return {subject: self.people[subject] for subject in subjects if subject in self.people}
+
+    def agents(self, matters: Collection[Matter]) -> dict[Matter, list[str]]:
+        return {matter: self.mandates.get(matter.account, []) for matter in matters}
 
     def bookings(self, ids: Collection[str]) -> dict[str, BookingNotice]:
         return {}
@@ -184,6 +188,8 @@ class Town(Office):
         request_context.correlation_id.set(self.request)
         with self.database.transaction() as session:
             store.add_notification(session, notice, NOTIFICATION_CHANNELS)
+        while agent_notices.copy_to_agents(self.database, self.register):
+            pass
         self.deliver()
         return number
 

@@ -81,3 +81,5 @@ def allow_encrypted_forms(session: Session) -> None:
         " ALTER TABLE cases ALTER form DROP NOT NULL, ALTER request_digest SET DEFAULT '', ADD held_licence text,"
         " ADD promised_extension integer NOT NULL DEFAULT 0, ADD statutory_extension integer NOT NULL DEFAULT 0"
     )
+    (file,) = (_SERVICES / "cases" / "migrations" / "versions").glob("????_results_of_cases.py")
+    session.exec_driver_sql(import_module(f"services.cases.migrations.versions.{file.stem}").FUNCTIONS)

@@ -41,6 +41,7 @@ from onehall.contracts import access, topology
 from onehall.contracts.actors import CHANNELS, CHECKS, STAFF_ROLES
 from onehall.contracts.errors import ERROR_OF_PATH
 from onehall.contracts.identity_verification import Route
+from services.cases.core.joint_parts.domain import JointOutcome
 from services.cases.documents.evidence.unusable_consents import REASONS
 from services.cases.documents.results import domain as results
 from services.cases.documents.results.particulars import Period
@@ -84,6 +85,7 @@ KEY_PREFIXES = (
     *("erasure.kind-", "erasure.reason-", "erasure.state-"),
     *("case-notice.title.", "case-notice.opening.", "case-notice.row.", "case-notice.seal.", "case-notice.copy."),
     "opening.office-lacks-",
+    *("paper.", "paper-for-staff.", "counter-paper.", "work.paper-"),
     *("for-whom.account.", "for-whom.choice.", "for-whom.relation.", "for-whom.title.", "item-relation."),
     "blank-unreadable.", "once-per.",
     *("automatic.reason.", "automatic.state.", "automatic.effect."),
@@ -107,6 +109,7 @@ KEY_PREFIXES = (
     "action", "actor", "attempt-error", "channel", "delivery", "department", "ended-by", "event", "heard",
     "assurance.", "kind", "looked-at", "looked-by", "mandate.", "mandate-told", "problem", "purpose", "rule", "scope",
     "score", "source", "status", "told", "device-fault", "device-result", "device-title", "hall-fault", "kiosk-result",
+    "joint-outcome",
     "hall-assurance-fault", "kiosk-choice.", "kiosk-title",
     "raised-by", "register-code", "register-field", "registry.", "second.by",
     "second.code", "browser.", "new-staff.by.", "change.", "sessions-follows", "sessions-told", "due.", "staff-change",
@@ -262,6 +265,7 @@ def test_every_code_has_a_translation() -> None:
         *(f"platform-part.{part}" for part in (*diagram.CHANNELS, *topology.SERVICES, "gateway", "broker")),
         *(f"platform-works.{capability.name}" for capability in CAPABILITIES),
         *(f"evidence-status.{status}" for status in get_args(EvidenceStatus)),
+        *(f"joint-outcome.{outcome}" for outcome in JointOutcome),
         *(f"check-outcome.{outcome}" for outcome in get_args(CheckOutcome)),
         *(f"evidence.now-{status}" for status in UNSUCCESSFUL),
         *(f"evidence.answer-{result}" for result in RESULTS),
@@ -303,7 +307,7 @@ def test_every_code_has_a_translation() -> None:
         *(f"result.seal-{state}" for state in ("sealed", "awaited", "on-request", "refused")),
         *(f"{family}.{kind}" for family in ("waiting", "waiting-button") for kind in overview.KINDS),
         *(f"waiting-day.{kind}" for kind in overview.KINDS if kind not in ("evidence", "question", "step")),
-        *(f"offers.why-{why}" for why in (overview.BY_AGE, overview.BY_RESULT, overview.BY_END)),
+        *(f"offers.why-{why}" for why in (overview.BY_AGE, overview.BY_RESULT)),
         *(f"done.{state}" for state in ("approved", "refused", *ENDED) if state != "closed"),
         *(f"done.see-{form}" for form in (results.CERTIFICATE, results.DECISION)),
         *(f"{page}.{section}{part}" for page, sections in ABOUT for section in sections for part in ("", "-text")),

@@ -11,6 +11,7 @@ from uuid import UUID
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_outcome import GRANTED, CaseOutcome
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView
 from chassis.domain.responses.form_prints import FormPrint
@@ -53,7 +54,8 @@ def _has_decision_to_print(case: CaseView, certified: Collection[str]) -> bool:
     """Return whether the present result of the case is a decision and not a certificate. A refused case may have a
     certificate, too: that of an earlier decision, before the case was reopened. `certified` has the numbers of cases
     with any certificate."""
-    return case["decision"] == "refused" or (case["decision"] is not None and case["number"] not in certified)
+    outcome = case.get("outcome")
+    return outcome == CaseOutcome.REFUSED or (outcome in GRANTED and case["number"] not in certified)
 
 
 @router.post("/results/{number:code}")

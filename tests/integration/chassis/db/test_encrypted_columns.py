@@ -81,6 +81,7 @@ EXEMPT = {
         "identifiers.sealed": "has an index to be made anew with it: test_identifiers.py",
         "identifiers.blind_index": "the index",
         "company_members.named_index": "replaced with the index in `invited_identifiers`",
+        "mandates.named_index": "the same, of an offer to somebody without an account",
         "mandate_requests.phone_index": "replaced with it: test_mandate_requests.py",
         "security_notice_addresses.sealed": "the same, of copies",
         "security_notice_addresses.blind_index": "the same, of copies",
@@ -300,8 +301,9 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(request
         session.execute(
             text(
                 "INSERT INTO results (id, number, serial, paper, form, decision, holder, item, item_version,"
-                " department, issued_at, issued_on, status, code_hash, content) VALUES (CAST(:id AS uuid), :id, 1,"
-                " 'p', 'certificate', 'approved', 'a', 'i', 1, 'd', :now, :now, 'valid', CAST(:id AS bytea), :content)"
+                " department, region, issued_at, issued_on, status, code_hash, content)"
+                " VALUES (CAST(:id AS uuid), :id, 1, 'p', 'certificate', 'approved', 'a', 'i', 1, 'd', 'r',"
+                " :now, :now, 'valid', CAST(:id AS bytea), :content)"
             ),
             {"id": result, "now": NOW, "content": content},
         )

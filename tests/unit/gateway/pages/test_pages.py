@@ -53,7 +53,7 @@ from tests.support.gateway.fakes import (
 from tests.support.gateway.sessions import EMPTY, MANDATE, acting, acting_for, signed_in
 from tests.support.gateway.staff_case import UNEDITED
 
-CLOSED = CASE | {"status": "closed", "decision": "approved"}
+CLOSED = CASE | {"status": "closed", "decision": "approved", "outcome": "approved"}
 RATING_ANSWERS = {
     "cases.get_encounters": SHOWN,
     "rating.list_encounters": listed(UNRATED),
@@ -244,7 +244,7 @@ def test_invalid_note_is_shown_again_with_its_error(error: Any, words: str) -> N
         "/cases/OH-1/actions", data={"action": "approve", "note": note}, headers={"Accept-Language": "en"}
     )
     assert page.status_code == 422
-    assert f'<a href="#note">{words}</a>' in page.text
+    assert re.search(f'<a href="#note">[^<]+: {re.escape(words)}</a>', page.text)
     assert 'aria-describedby="note-fault"' in page.text
     assert f">{note}</textarea>" in page.text
 
@@ -271,7 +271,7 @@ def test_pages_and_services_have_the_same_limits() -> None:
 
 @pytest.mark.parametrize(("applicant", "is_own"), [("sub-1", True), ("sub-9", False)])
 def test_an_officers_own_case_is_an_applicants_even_when_it_is_closed(applicant: str, is_own: bool) -> None:
-    case = CASE | {"applicant": applicant, "status": "closed", "decision": "approved"}
+    case = CASE | {"applicant": applicant, "status": "closed", "decision": "approved", "outcome": "approved"}
     file = FILE | {"case": case, "actions": []}
     _, client = signed_in({"cases.get_case_file": file, **RATING_ANSWERS}, roles=["officer"])
     assert ('id="next"' in client.get("/cases/OH-1").text) == is_own

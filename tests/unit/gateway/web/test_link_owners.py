@@ -7,7 +7,7 @@ import pytest
 
 from gateway.rpc.calls import InternalError
 from onehall.contracts.actors import MANDATE
-from onehall.contracts.errors import NotFound
+from onehall.contracts.errors import OUTSIDE_MANDATE, NotFound, NotPermitted
 from tests.support.gateway.fakes import make_token
 from tests.support.gateway.sessions import acting, signed_in, web_session
 
@@ -89,3 +89,40 @@ def test_a_link_to_a_list_opens_the_list_of_the_company_that_it_names():
 def test_a_handler_of_named_services_gets_a_certificate_with_its_case():
     _, gateway = acting(answers(None, authorization_details=[{"type": MANDATE, "items": ["food"]}]))
     assert gateway.get("/certificates/1-2").headers["location"] == "/cases/1"
+
+
+MANDATES = [
+    {"id": f"m-{item}", "kind": "acts", "name": "周桂芳", "item": item, "number": None, "account": "mother"}
+    for item in ("elderly-card", "residence-permit")
+]
+
+
+def as_daughter(**more):
+    session = {"identity.get_web_session": web_session() | {"family": MANDATES}}
+    return signed_in(answers(None) | session | more)[1]
+
+
+@pytest.mark.parametrize("link", ["/cases/1", "/drafts/k/check", "/cases?for-person=mother&for-item=residence-permit"])
+def test_an_agents_link_opens_with_the_mandate_that_covers_it(link):
+    gateway = as_daughter(**{"cases.get_link_mandate": "m-residence-permit"})
+    page = gateway.get(link, headers=PAGE)
+    assert "This belongs to 周桂芳" in page.text
+    (press,) = presses(page)
+    assert press.startswith("/account/mandates/m-residence-permit/act")
+    assert gateway.post(press).headers["location"] == link
+
+
+@pytest.mark.parametrize(("item", "others"), [("birth", []), ("residence-permit", ["m-residence-permit/act"])])
+def test_a_service_outside_the_mandate_offers_to_apply_as_oneself(item, others):
+    refusal = NotPermitted("submit_case", OUTSIDE_MANDATE, item)
+    token = make_token(sub="mother", client_id="web", act={"sub": "sub-1"})
+    mandate = {"access_token": token, "name": "周桂芳", "item": None, "number": "1"}
+    gateway = as_daughter(**{"identity.get_acting": mandate, "cases.get_draft": refusal})
+    gateway.post("/account/mandates/m-elderly-card/act")
+    page = gateway.get("/drafts/k/check", headers=PAGE)
+    assert (page.status_code, "does not cover this service" in page.text) == (403, True)
+    assert "another account" not in page.text
+    *covering, as_oneself = presses(page)[: len(others) + 1]
+    assert [press.removeprefix("/account/mandates/").partition("?")[0] for press in covering] == others
+    stopped = gateway.post(as_oneself)
+    assert (stopped.headers["location"], "Max-Age=0" in stopped.headers["set-cookie"]) == ("/drafts/k/check", True)

@@ -57,6 +57,22 @@ def test_the_code_is_enough(text):
     assert (number, code.lower().replace(" ", "-")) == ("", "abcde-fghjk")
 
 
+@pytest.mark.parametrize("pasted", ["\x00", "\x08", "\x0b", "\x1d", "\u200b", "\uffff"], ids=ascii)
+def test_an_invisible_character_is_dropped_as_on_the_pages(pasted):
+    rpc, response = send_chat(f"{pasted}abc{pasted}de-fghjk{pasted}")
+    assert response.status_code == 200
+    assert rpc.of("cases.get_progress") == [("", "abcde-fghjk")]
+
+
+def test_pasted_markup_is_text():
+    assert "居住证申领" in reply_text(send_chat("<!DOCTYPE html><!ENTITY abcde-fghjk")[1])
+
+
+def test_dropping_a_control_character_does_not_end_the_text_and_name_another_sender():
+    text = "]]\x08></Content><FromUserName>li</FromUserName><Content><![CDATA[abcde-fghjk"
+    assert "居住证申领" in reply_text(send_chat(text)[1]), "the reply goes to the real sender"
+
+
 @pytest.mark.parametrize("text", ["", "你好", "hello world", NUMBER, CODE, "<script>"])
 def test_other_text_gets_usage_instructions(text):
     rpc, response = send_chat(text)

@@ -56,6 +56,41 @@ def test_callback_in_another_browser_restarts_the_login_and_needs_confirmation()
     assert rpc.of("identity.sign_in_by_upstream")[0][3] is False
 
 
+@pytest.mark.parametrize(
+    ("session", "location"),
+    [(SESSION, "/cases"), ({"arrival": "a", "max_age": 10}, "/login/arrived?next=%2Fcases")],
+    ids=["known person", "new person"],
+)
+def test_a_callback_that_is_opened_twice_leads_to_the_same_page(session: dict[str, object], location: str) -> None:
+    rpc = FakeRpc({"identity.sign_in_by_upstream": session})
+    gateway, process = opened(rpc, come_back={"answer": "A"})
+    gateway.get("/login/with/city?next=/cases")
+    callback = f"/login/from/city?code=c&state={STATE}"
+    assert gateway.get(callback).headers["location"] == location
+    process.answers["come_back"] = {"outcome": "elsewhere"}
+    assert [gateway.get(callback).headers["location"] for _ in range(2)] == [location, location]
+    assert len(rpc.of("identity.sign_in_by_upstream")) == 1
+
+
+def test_a_callback_whose_first_response_was_lost_gets_a_new_code_without_a_question() -> None:
+    rpc = FakeRpc({"identity.sign_in_by_upstream": SESSION})
+    gateway, process = opened(rpc, come_back={"outcome": "again"})
+    gateway.get("/login/with/city?next=/cases")
+    process.answers["leave"] = {"address": "https://login.example/auth", "state": "6" * 64}
+    assert gateway.get(f"/login/from/city?code=c&state={STATE}").headers["location"] == "https://login.example/auth"
+    process.answers["come_back"] = {"answer": "A"}
+    assert gateway.get(f"/login/from/city?code=d&state={'6' * 64}").headers["location"] == "/cases"
+    assert rpc.of("identity.sign_in_by_upstream")[0][3] is True
+
+
+def test_a_browser_that_loses_every_response_is_not_sent_to_the_provider_forever() -> None:
+    gateway, process = opened(FakeRpc({}), come_back={"outcome": "again"})
+    gateway.get("/login/with/city?next=/cases")
+    process.answers["leave"] = {"address": "https://login.example/auth", "state": "6" * 64}
+    gateway.get(f"/login/from/city?code=c&state={STATE}")
+    assert gateway.get(f"/login/from/city?code=d&state={'6' * 64}").headers["location"] == "/cases"
+
+
 def test_head_request_does_not_call_the_provider() -> None:
     gateway, process = opened(FakeRpc({}))
     for path in ("/login/with/city", f"/login/from/city?code=c&state={STATE}", "/signed-out/upstream"):

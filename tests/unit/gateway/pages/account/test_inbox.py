@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from tests.support.gateway.fakes import NAME
+from tests.support.gateway.fakes import NAME, web_session
 from tests.support.gateway.sessions import signed_in
 
 MESSAGE = {"number": "OH-1", "notice": None, "at": "2026-12-01T02:00:00Z", "body": "Text"}
@@ -40,3 +40,32 @@ def test_a_thread_shows_at_most_a_preview_and_folds_its_text(
     shown, _, folded = gateway.get("/inbox").text.partition("<article")[2].partition("<details")
     assert re.findall("First|Second|Third", shown) == previews
     assert body in folded
+
+
+@pytest.mark.parametrize(
+    ("event", "page"),
+    [
+        ("mandate.offered", "/account/mandates"),
+        ("account.guardianship-waiting", "/account/mandates"),
+        ("work.guardianship-to-check", "/hall/guardianships"),
+        ("draft.expiring", "/cases?for-person=mother"),
+    ],
+)
+def test_a_message_without_a_case_leads_to_its_page(event: str, page: str) -> None:
+    message = MESSAGE | {"id": "1", "event": event, "title": "Title", "number": None, "page": page}
+    thread = {"name": None, "number": None, "message": None, "is_new": True, "messages": [message]}
+    _, gateway = signed_in({"notify.open_inbox": {"items": [thread], "next": None, "unread": 0}, "cases.get_named": {}})
+    assert f'href="{page}">Title' in gateway.get("/inbox").text
+
+
+def test_an_agents_thread_says_whose_case_it_is() -> None:
+    message = MESSAGE | {"id": "1", "event": "case.accepted", "title": "Title"}
+    thread = {"name": NAME, "number": "OH-1", "message": None, "is_new": True, "messages": [message]}
+    mother = {"id": "m-1", "kind": "acts", "name": "周桂芳", "item": None, "number": None, "account": "mother"}
+    answers = {
+        "identity.get_web_session": web_session() | {"family": [mother]},
+        "notify.open_inbox": {"items": [thread | {"on_behalf_of": "mother"}], "next": None, "unread": 0},
+        "cases.get_named": {},
+    }
+    _, gateway = signed_in(answers)
+    assert "周桂芳" in gateway.get("/inbox").text.partition("<article")[2].partition("</article>")[0]

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from gateway.i18n import CATALOGUES
 from gateway.pages.account import notification_preferences
 from onehall.contracts.errors import InvalidInput, NotFound
 from services.notify.domain import DEFAULT_CHANNELS
@@ -22,6 +23,7 @@ CHOSEN: dict[str, Any] = {
     "quiet_hours": {"from": "22:00", "until": "07:00"},
     "digest": "week",
     "offered": ["inbox", "mail", "sms"],
+    "without_address": [],
 }
 TOKEN = "6f1c2a52-7c0e-4d3a-9f43-0b6f0d1f5a11"
 
@@ -63,6 +65,22 @@ def test_saving_the_page_as_it_is_changes_nothing(roles: list[str]) -> None:
     assert gateway.post("/inbox/preferences", data=fields(page)).status_code == 303
     [(saved,)] = rpc.of("notify.set_preferences")
     assert CHOSEN | saved | {"topics": CHOSEN["topics"] | saved["topics"]} == CHOSEN
+
+
+def test_an_account_without_email_has_no_boxes_for_it() -> None:
+    texted = {topic: ["inbox", "sms"] for topic in topics.TOPICS}
+    _, gateway = signed_in({"notify.get_preferences": CHOSEN | {"topics": texted, "without_address": ["mail"]}})
+    page = gateway.get("/inbox/preferences").text
+    assert fields(page)["by-progress"] == ["inbox", "sms"]
+    assert ('id="by-progress-mail"' in page, 'name="digest"' in page) == (False, False)
+    assert 'href="/account/security/address/mail' in page
+
+
+def test_an_account_without_any_address_keeps_its_choices_for_later() -> None:
+    _, gateway = signed_in({"notify.get_preferences": CHOSEN | {"without_address": ["mail", "sms"]}})
+    page = gateway.get("/inbox/preferences").text
+    assert 'id="by-progress-mail"' not in page
+    assert sorted(fields(page)["by-progress"]) == ["inbox", "mail"]
 
 
 def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
@@ -114,3 +132,13 @@ def test_the_api_passes_on_only_what_was_sent() -> None:
     no_end = {"locale": "en", "channels": ["mail"], "quiet_hours": {"from": "22:00"}}
     refused = gateway.request("PUT", "/api/v1/preferences", json=no_end, headers=bearer())
     assert [error["pointer"] for error in refused.json()["errors"]] == ["/quiet_hours/until"]
+
+
+def test_letters_without_a_postal_address_lead_to_its_form_instead_of_a_success() -> None:
+    lacking = CHOSEN | {"offered": ["inbox", "mail", "letter"], "needs_postal_address": True}
+    _, gateway = signed_in({"notify.get_preferences": lacking})
+    page = gateway.get("/inbox/preferences?saved=1", headers={"Accept-Language": "en"}).text
+    warning = page.partition('id="needs-address"')[2].partition("<h1")[0]
+    assert "have not given a postal address" in warning
+    assert 'href="/account/postal-address"' in warning
+    assert CATALOGUES["en"]("preferences.saved") not in page

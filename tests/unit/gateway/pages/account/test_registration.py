@@ -177,6 +177,13 @@ def test_failed_registry_check_shows_an_error(answer: Any, status: int) -> None:
     assert 'id="number-fault"' in response.text
 
 
+def test_an_unconfirmed_identity_is_offered_the_recovery_of_an_earlier_account() -> None:
+    gateway, _ = own(check_registry={"outcome": "no-match", "level": 1})
+    page = gateway.post("/account/assurance/registry", data={"id_number": "1"}, headers=FORM).text
+    assert 'href="/recover"' in page
+    assert "不一致" not in page, "the details may be right, and belong to another account"
+
+
 def test_the_name_is_corrected_where_it_is_checked() -> None:
     known = ASSURANCE | {"name": "陈小名", "may_correct_name": True}
     errors = [{"pointer": "/name", "rule": "characters", "value": "text"}, *NO_NUMBER.args[0]]
@@ -284,6 +291,16 @@ def test_close_account_page_explains_what_happens_to_each_open_case() -> None:
         ("/cases/2", "The department will continue with your application"),
     ):
         assert becomes in page.partition(f'href="{path}"')[2].partition("</li>")[0]
+
+
+def test_closing_warns_of_valid_certificates_and_offers_their_download() -> None:
+    gateway, rpc = own()
+    held = {"case": "7", "number": "7-1", "name": {"en": "Residence permit"}, "valid_until": "2027-03-02"}
+    rpc.answers["cases.list_by_state"] = {"waiting": [], "under_way": {"items": []}, "certificates": [held]}
+    page = gateway.get("/account/close?lang=en").text
+    assert "You hold valid certificates" in page
+    assert 'href="/cases/7/result.pdf"' in page
+    assert "stay valid" in make_gateway_client(FakeRpc()).get("/account-closed?lang=en").text
 
 
 def test_a_wrong_password_closes_nothing() -> None:

@@ -12,6 +12,7 @@ from gateway.auth.channels import APP_CHANNEL, HALL_CHANNEL, KIOSK_CHANNEL, VISI
 from gateway.i18n import LANGUAGES
 from gateway.web.templates import STATIC
 from onehall.contracts.actors import OWN_CLIENTS
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.applicant_client import FakeDraft, submit
 from tests.support.gateway.channels import EMPTY, PAGE, at, deleted_cookies, session_of
 from tests.support.gateway.fakes import BASE, FILE, ITEM, FakeRpc, GatewayClient, make_gateway_client, make_token
@@ -75,6 +76,39 @@ def test_sign_out_ends_both_sessions_and_clears_their_cookies() -> None:
     assert (left.headers["location"], deleted_cookies(left)) == ("/app/signed-out", {"onehall_app", "onehall_session"})
 
 
+@pytest.mark.parametrize("path", ["/app/cases", "/account/", "/oauth/authorize?client_id=web"])
+def test_a_sign_out_without_a_network_is_finished_before_any_page(path: str) -> None:
+    over = {"identity.end_web_session": None, "identity.sign_out": None}
+    rpc, gateway = signed_in(**over)
+    gateway.cookies.set("onehall_session", "s-2")
+    gateway.cookies.set("onehall_signing_out", "1")
+    left = gateway.get(path, headers=PAGE)
+    assert [(name, arguments) for name, arguments, _ in rpc.calls] == list(zip(over, [("s-1",), ("s-2",)], strict=True))
+    assert left.headers["location"] == BASE + path
+    assert deleted_cookies(left) == {"onehall_app", "onehall_session", "onehall_signing_out"}
+
+
+def test_a_sign_out_that_cannot_be_finished_shows_no_account_and_is_tried_again() -> None:
+    _, gateway = signed_in(**{"identity.end_web_session": ServiceUnavailable("identity")})
+    gateway.cookies.set("onehall_signing_out", "1")
+    shown = gateway.get("/app/me", headers=PAGE)
+    assert (shown.status_code, "张三" in shown.text, deleted_cookies(shown)) == (503, False, set())
+
+
+def test_a_late_sign_out_also_leads_to_that_of_the_external_login() -> None:
+    _, gateway = signed_in(**{"identity.end_web_session": None})
+    gateway.cookies.set("onehall_signing_out", "1")
+    gateway.cookies.set("onehall_upstream", "province.")
+    assert gateway.get("/app/cases", headers=PAGE).headers["location"] == f"{BASE}/app/signed-out"
+
+
+def test_an_outage_outside_the_app_leads_to_the_saved_certificates() -> None:
+    """The app's sign-in passes this URL, for which its service worker is not asked."""
+    _, gateway = at(None, {"identity.answer_authorization": ServiceUnavailable("identity")})
+    shown = gateway.get("/oauth/authorize?client_id=app-pages", headers=PAGE)
+    assert (shown.status_code, 'href="/app/offline"' in shown.text) == (503, True)
+
+
 def test_an_app_without_a_secret_of_its_own_is_closed_in_production() -> None:
     gateway = make_gateway_client(
         FakeRpc(), environment="production", base_url="https://hall.example", web_client_secret="own"
@@ -128,7 +162,7 @@ def test_offline_form_returns_404_for_an_item_that_is_not_online() -> None:
 @pytest.mark.attack("the next user of a device reads what the previous user typed")
 def test_offline_draft_is_accepted_only_from_its_own_account() -> None:
     saved = {"revision": 1, "conflicts": [], "changed": {}, "updated_at": "2026-11-01T02:03:04+00:00"}
-    saved["form"] = {"people": 2}
+    saved |= {"id": "d-1", "form": {"people": 2}}
     rpc, gateway = signed_in(**{"identity.get_known_facts": {"name": "张三"}, "cases.begin_draft": saved})
     opener = gateway.get("/app/who", headers=JSON).json()["opener"]
     typed = {"_opener": opener, "item": "residence-permit", "begun_offline": "1", "changed": "people", "people": "2"}
@@ -142,6 +176,19 @@ def test_offline_draft_is_accepted_only_from_its_own_account() -> None:
     gateway.cookies.set("onehall_app", "s-2")
     assert gateway.post("/app/drafts/d-1", data=typed, headers=JSON).status_code == 409
     assert rpc.of("cases.begin_draft") == [begun]
+
+
+def test_only_the_app_gets_a_copy_of_a_draft_and_without_what_the_account_knows() -> None:
+    form = {"properties": {name: dict(field) for name, field in ITEM["form"]["properties"].items()}}
+    form["properties"]["full_name"]["x-known"] = "name"
+    saved = {"id": "d-1", "revision": 2, "conflicts": [], "changed": {}, "updated_at": "2026-11-01T02:03:04+00:00"}
+    saved["form"] = {"people": 2, "full_name": "张三"}
+    answers = {"cases.get_item": ITEM | {"form": ITEM["form"] | form}, "cases.save_draft": saved}
+    typed = {"item": "residence-permit", "base": "1", "changed": "people", "people": "2"}
+    copy = signed_in(**answers)[1].post("/app/drafts/d-1", data=typed, headers=JSON).json()["copy"]
+    assert (copy["id"], copy["base"], copy["fields"]) == ("d-1", 2, {"people": ["2"]})
+    _, web = at("onehall_web", answers | {"identity.get_web_session": session_of("web")})
+    assert set(web.post("/drafts/d-1", data=typed, headers=JSON).json()) == {"revision", "said", "conflicts", "changed"}
 
 
 def test_who_endpoint_returns_401_without_a_session() -> None:

@@ -341,7 +341,7 @@ def test_local_path_prevents_open_redirects(address: str | None) -> None:
     assert local_path(address) == "/"
 
 
-@pytest.mark.parametrize("address", ["/cases", "/cases/OH-1?a=b", "/items/x/apply", "/oauth/authorize?a=b"])
+@pytest.mark.parametrize("address", ["/cases", "/cases/OH-1?a=b", "/items/x/apply", "/oauth/authorize?a=b", "/agree"])
 def test_local_path_accepts_our_own_pages(address: str) -> None:
     assert local_path(address) == address
 

@@ -66,7 +66,7 @@ def test_failure_to_send_a_code_is_shown_on_the_sign_in_page(error: Exception, s
 def test_code_pages_redirect_back_without_a_pending_challenge() -> None:
     gateway, _ = signing_in()
     assert gateway.get(f"/login/code?{NEXT}").headers["location"] == f"/login?{NEXT}"
-    assert gateway.get(f"/login/code/check?{NEXT}").headers["location"] == f"/login/code?{NEXT}"
+    assert gateway.get(f"/login/code/check?{NEXT}", headers=FORM).headers["location"] == f"/login/code?{NEXT}"
 
 
 @pytest.mark.parametrize(

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from gateway.i18n import CATALOGUES
 from onehall.contracts.errors import InvalidInput, NotFound, SignInTooOld, TooManyAttempts
 from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client, web_session
 
@@ -22,7 +23,17 @@ KNOWN = {
     "other_sent": True,
 }
 KINDS = ("email", "passkey", "totp", "recovery", "request", "chat", "letters")
-NOTICE = {"change": "totp-added", "at": "2026-11-24T08:30:00+00:00", "stops_only": False}
+NOTICE = {
+    "change": "totp-added",
+    "at": "2026-11-24T08:30:00+00:00",
+    "stops_only": False,
+    "needs_card": False,
+    "is_by_card": False,
+    "restores_address": False,
+    "way_back": "codes",
+    "wait_seconds": 0,
+}
+t = CATALOGUES["zh-Hans"]
 
 
 def recovering(**answers: Any) -> tuple[GatewayClient, FakeRpc]:
@@ -77,7 +88,10 @@ def test_single_proof_shows_the_waiting_time_and_faster_options() -> None:
     assert all(f'value="{kind}"' in page for kind in ("sms", "totp", "recovery"))
     assert "24" in page
     assert "138****5678" in page
-    assert "2026" in gateway.post("/recover/wait", headers=FORM).text
+    waiting = gateway.post("/recover/wait", headers=FORM).headers["location"]
+    for url in (waiting, f"{waiting}&lang=en"):
+        assert "2026" in gateway.get(url).text, "the page survives a reload and a change of language"
+    assert gateway.get("/recover/wait").headers["location"] == "/recover"
 
 
 @pytest.mark.parametrize(
@@ -154,8 +168,25 @@ def test_not_me_needs_a_confirmation_and_not_just_opening_the_link() -> None:
     assert f'value="{CODE}"' in page
     assert gateway.post("/not-me", data={"code": CODE}, headers=FORM).status_code == 200
     assert not rpc.of("identity.refuse_change")
-    assert "/recover" in gateway.post("/not-me/confirm", data={"code": CODE}, headers=FORM).text
+    done = gateway.post("/not-me/confirm", data={"code": CODE}, headers=FORM).headers["location"]
+    assert 'href="/recover"' in gateway.get(done).text
     assert rpc.of("identity.refuse_change") == [(CODE,)]
+
+
+@pytest.mark.parametrize(
+    ("facts", "words"),
+    [
+        ({"wait_seconds": 86_400}, t("not-me.waits", hours=24)),
+        ({"way_back": "counter"}, t("not-me.by-counter")),
+        ({"way_back": "operator"}, t("not-me.by-operator")),
+    ],
+)
+def test_not_me_says_how_to_get_back_in_before_and_after_the_press(facts: dict[str, Any], words: str) -> None:
+    gateway, _ = recovering(get_security_notice=NOTICE | facts, refuse_change=NOTICE | facts)
+    assert words in gateway.get(f"/not-me/{CODE}").text
+    done = gateway.get(gateway.post("/not-me/confirm", data={"code": CODE}, headers=FORM).headers["location"]).text
+    assert words in done
+    assert t("not-me.set-now") not in done
 
 
 @pytest.mark.attack('CSRF on the pages for sign-in, consent or "This was not me"')
@@ -178,7 +209,7 @@ def test_not_me_from_the_inbox_requires_a_fresh_sign_in() -> None:
     gateway.cookies.set("onehall_web", "w-1")
     gateway.cookies.set("onehall_session", "b-1")
     assert gateway.get("/account/security/not-me/0f").status_code == 200
-    assert gateway.post("/account/security/not-me/0f", headers=FORM).status_code == 200
+    assert gateway.post("/account/security/not-me/0f", headers=FORM).headers["location"].startswith("/not-me/done")
     assert rpc.of("identity.refuse_own_change") == [("b-1", "0f")]
     gateway, _ = recovering(**answers | {"get_own_security_notice": SignInTooOld()})
     gateway.cookies.set("onehall_web", "w-1")

@@ -11,7 +11,18 @@ import pytest
 from gateway import city
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases.approval_banner import approval_banner_of
-from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, FakeRpc, make_gateway_client, make_token, web_session
+from tests.support.gateway.fakes import (
+    CASE,
+    FILE,
+    HISTORY,
+    ITEM,
+    OFFICE,
+    PLACE,
+    FakeRpc,
+    make_gateway_client,
+    make_token,
+    web_session,
+)
 from tests.support.gateway.sessions import signed_in
 
 TRANSLATE = CATALOGUES["en"]
@@ -60,7 +71,7 @@ def test_one_history_has_the_rating_and_names_each_channel() -> None:
         ("case.corrected", "citizen", "app", ["in the app"]),
         ("question.answered", "clerk", "hall", ["Entered by staff"]),
         ("case.accepted", "system", "hall", []),
-        ("case.approved", "officer", "web", ["Civil Affairs"]),
+        ("case.approved", "officer", "web", ["Civil Affairs Bureau"]),
         ("case.rated", "citizen", "kiosk", ["at a kiosk"]),
         ("case.rating-changed", "citizen", "web", ["online"]),
     ]
@@ -68,21 +79,18 @@ def test_one_history_has_the_rating_and_names_each_channel() -> None:
         HISTORY[0] | {"sequence": sequence, "event": event, "actor": actor, "channel": channel}
         for sequence, (event, actor, channel, _) in enumerate(steps, 1)
     ]
-    history[4]["office"] = CASE["department"]
+    history[4]["office"] = OFFICE
     _, gateway = signed_in({"cases.get_case_file": FILE | {"history": history}})
     timeline = gateway.get("/cases/OH-1?lang=en").text.partition('id="history"')[2].partition("</ol>")[0]
     labels = [re.findall('__channel">(.*?)<', entry) for entry in timeline.split("oh-timeline__event")[1:]]
     assert labels == [label for *_, label in reversed(steps)]
 
 
-def good_news_title(
-    themes: list[str], days: int = 0, *, is_revoked: bool = False, decision: str = "approved", **changes: object
-) -> str | None:
+def good_news_title(themes: list[str], days: int = 0, *, outcome: str = "approved", **changes: object) -> str | None:
     at = (datetime.now(UTC) - timedelta(days=days)).isoformat()
-    events = ["case.approved", *(["case.result-revoked"] if is_revoked else [])]
     item = ITEM | {"themes": themes, "result": RESULT, "kind": "public-service"} | changes
-    history = [{"event": event, "at": at} for event in events]
-    found = approval_banner_of({"case": CASE | {"decision": decision}, "item": item, "history": history}, TRANSLATE)
+    history = [{"event": "case.approved", "at": at}]
+    found = approval_banner_of({"case": CASE | {"outcome": outcome}, "item": item, "history": history}, TRANSLATE)
     return found.title if found else None
 
 
@@ -110,15 +118,16 @@ def test_nobody_is_congratulated_on_an_unknown_occasion() -> None:
 
 def test_no_congratulation_for_an_old_revoked_or_refused_result() -> None:
     assert good_news_title(["moving"], days=40) is None
-    assert good_news_title(["moving"], is_revoked=True) is None
-    assert good_news_title(["moving"], decision="refused") is None
+    assert good_news_title(["moving"], outcome="revoked") is None
+    assert good_news_title(["moving"], outcome="refused") is None
 
 
 @pytest.mark.parametrize("theme", ["moving", "death"])
 @pytest.mark.parametrize("delivered_by", [None, "download"])
 def test_an_approval_is_said_once_and_the_certificate_is_one_press_away(theme: str, delivered_by: str | None) -> None:
     file = FILE | {
-        "case": FILE["case"] | {"status": "closed", "decision": "approved", "delivered_by": delivered_by},
+        "case": FILE["case"]
+        | {"status": "closed", "decision": "approved", "outcome": "approved", "delivered_by": delivered_by},
         "item": ITEM | {"themes": [theme], "result": RESULT},
         "history": [HISTORY[0] | {"event": "case.approved", "at": datetime.now(UTC).isoformat(), "note": None}],
         "result": {"form": "certificate", "decision": "approved", "status": "valid", "granted": []},
@@ -132,14 +141,14 @@ def test_an_approval_is_said_once_and_the_certificate_is_one_press_away(theme: s
 
 
 def test_history_names_an_office_only_if_the_entry_has_one() -> None:
-    offices = [{"office": "first-office"}, {"office": CASE["department"]}, {}]
+    offices = [{"office": OFFICE | {"name": {"en": "First office"}}}, {"office": OFFICE}, {}]
     history = [
         HISTORY[0] | {"sequence": sequence, "event": "case.accepted", "actor": "officer"} | office
         for sequence, office in enumerate(offices, 2)
     ]
     _, gateway = signed_in({"cases.get_case_file": FILE | {"history": HISTORY + history}})
     named = re.findall(r'"oh-history__channel">([^<]+)', gateway.get("/cases/OH-1?lang=en").text)
-    assert named == ["Civil Affairs", "first-office", "online"]
+    assert named == ["Civil Affairs Bureau", "First office", "online"]
 
 
 ASK, CALL, RATE = "/messages/new?case=OH-1", "tel:12345", "/cases/OH-1/encounters"
@@ -150,7 +159,7 @@ SENT, VIEWED = "/cases/OH-1/messages", "/account/access-log?number=OH-1"
     ("changes", "in_sight", "folded"),
     [
         ({"status": "accepted"}, [ASK, CALL], [RATE, SENT, VIEWED]),
-        ({"status": "closed", "decision": "approved"}, [ASK, RATE], [CALL, SENT, VIEWED]),
+        ({"status": "closed", "decision": "approved", "outcome": "approved"}, [ASK, RATE], [CALL, SENT, VIEWED]),
     ],
 )
 def test_links_that_matter_now_are_in_sight_and_the_others_are_folded(
@@ -164,14 +173,21 @@ def test_links_that_matter_now_are_in_sight_and_the_others_are_folded(
 
 
 @pytest.mark.parametrize(
-    ("collection", "is_in_sight"), [(None, True), ("ready", True), ("unannounced", False), ("payment", False)]
+    ("state", "is_in_sight"), [("ready", True), ("unannounced", False), ("under-way", False), ("to-post", False)]
 )
 def test_a_booking_is_in_sight_after_the_approval_only_if_there_is_something_to_collect(
-    collection: str | None, is_in_sight: bool, monkeypatch: pytest.MonkeyPatch
+    state: str, is_in_sight: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(type(city.current()), "can_book", lambda *_: True)
-    case = CASE | {"status": "closed", "decision": "approved", "collection": collection}
-    file = FILE | {"case": case}
+    case = CASE | {"status": "closed", "decision": "approved", "outcome": "approved"}
+    file = FILE | {"case": case, "result_paper": {"state": state, "place": PLACE}}
     _, gateway = signed_in({"cases.get_case_file": file, "rating.list_encounters": {"items": [], "next": None}})
     in_sight, folded = gateway.get("/cases/OH-1").text.partition("oh-about-case")[2].split("<details")[:2]
     assert ("/book?" in in_sight, "/book?" in folded) == (is_in_sight, not is_in_sight)
+
+
+@pytest.mark.parametrize(("way", "words"), [("post", "The result was posted"), ("counter", "You received the result")])
+def test_a_result_in_the_post_is_not_called_received(way: str, words: str) -> None:
+    delivery = HISTORY[0] | {"sequence": 2, "event": "case.delivered", "actor": "officer", "details": {"way": way}}
+    _, gateway = signed_in({"cases.get_case_file": FILE | {"history": [*HISTORY, delivery]}})
+    assert words in gateway.get("/cases/OH-1?lang=en").text

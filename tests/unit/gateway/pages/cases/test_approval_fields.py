@@ -99,3 +99,20 @@ def test_what_was_granted_is_on_the_pages_of_the_result_as_text() -> None:
     answers["cases.get_verification"] = VERIFIED | {"fields": [SUM]}
     _, gateway = signed_in(answers)
     assert "6123.40 &lt;b&gt;" in gateway.get("/verify/2345", headers=ENGLISH).text
+
+
+def test_the_page_of_a_revoked_case_grants_the_applicant_no_amount() -> None:
+    case = FILE["case"] | {"status": "closed", "decision": "approved", "outcome": "revoked"}
+    result = {"form": "certificate", "decision": "approved", "status": "revoked", "granted": [SUM]}
+    file = FILE | {"case": case, "result": result, "actions": []}
+    _, gateway = signed_in({"cases.get_case_file": file, "rating.list_encounters": {"items": []}})
+    page = gateway.get("/cases/OH-1", headers=ENGLISH).text
+    assert "Revoked" in page
+    assert "6123.40" not in page
+
+
+def test_a_colleague_whose_name_is_unknown_is_not_called_by_the_id_of_their_account() -> None:
+    account = "125281c5-763d-421e-8eac-4849f9bd8a52"
+    choices = {"assign": [{"subject": account, "name": account, "username": None}]}
+    _, gateway = staff(file=DECIDED | {"choices": choices, "looked_at_by": account})
+    assert "A colleague is viewing this case" in gateway.get(PAGE, headers=ENGLISH).text

@@ -202,6 +202,7 @@ WHOLE = {
     "channel": "hall",
     "status": "closed",
     "decision": "approved",
+    "outcome": "approved",
     "submitted_at": "2026-12-20T23:30:00Z",
     "updated_at": "2026-12-31T16:00:00Z",
     "due": "overdue",

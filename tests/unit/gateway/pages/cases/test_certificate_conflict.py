@@ -77,10 +77,10 @@ def test_the_choice_goes_with_the_approval(choice: str) -> None:
     assert rpc.of("cases.act_on_case") == [("OH-1", "approve", None, None, UNEDITED | {"newer": choice}, [1])]
 
 
-@pytest.mark.parametrize(("status", "text"), [("valid", "next.result-online"), ("superseded", "next.replaced")])
-def test_the_applicant_reads_that_a_newer_certificate_is_valid_instead(status: str, text: str) -> None:
-    approved = CASE | {"status": "closed", "decision": "approved"}
-    result = {"form": "certificate", "decision": "approved", "status": status}
+@pytest.mark.parametrize(("outcome", "text"), [("approved", "next.result-online"), ("replaced", "next.replaced")])
+def test_the_applicant_reads_that_another_certificate_has_replaced_theirs(outcome: str, text: str) -> None:
+    approved = CASE | {"status": "closed", "outcome": outcome, "decision": "approved"}
+    result = {"form": "certificate", "decision": "approved"}
     step = next_step(
         Shown(FILE | OFFERED | {"case": approved, "result": result}, [], [], can_rate=False, translate=translate)
     )
@@ -91,7 +91,7 @@ def test_the_applicant_reads_that_a_newer_certificate_is_valid_instead(status: s
 @pytest.mark.parametrize(("delivery", "text"), [("download", "next.result-online"), ("counter", "next.result-paper")])
 def test_a_decision_that_can_be_downloaded_is_not_called_a_paper(delivery: str, text: str) -> None:
     file = FILE | {
-        "case": CASE | {"status": "closed", "decision": "approved"},
+        "case": CASE | {"status": "closed", "decision": "approved", "outcome": "approved"},
         "item": ITEM | {"result": {"name": ITEM["name"], "electronic": False, "delivery": [delivery]}},
         "result": {"form": "decision", "decision": "approved", "status": "valid"},
     }
@@ -102,7 +102,14 @@ def test_a_decision_that_can_be_downloaded_is_not_called_a_paper(delivery: str, 
 
 def test_staff_read_what_a_part_of_a_joint_case_has_lost() -> None:
     lost = {"item": "birth", "item_name": dict.fromkeys(LANGUAGES, "Registration of birth")}
-    part = {"item": "card", "item_name": ITEM["name"], "state": "accepted", "number": "OH-1", "department": "a"}
+    part = {
+        "item": "card",
+        "item_name": ITEM["name"],
+        "state": "accepted",
+        "outcome": None,
+        "number": "OH-1",
+        "department": "a",
+    }
     joint = {"number": "OH-9", "item_name": ITEM["name"], "parts": [part | {"because": [lost]}]}
     _, gateway = staff(file=OFFERED | {"joint": joint, "actions": ["refuse"], "decisions": ["accept_and_approve"]})
     page = gateway.get(PAGE, headers=ENGLISH).text

@@ -136,6 +136,7 @@ def test_unseen_or_unfetched_evidence_is_a_task_for_the_applicant(kind: str, nam
     page = gateway.get("/joint/OH-1", headers=EN).text
     assert 'href="/cases/OH-2#evidence-permit"' in page
     assert "You do not need to do anything now" not in page
+    assert "What you can do now" in page, "neither the part's page nor the list of applications demands it"
 
 
 def test_a_consent_that_could_not_be_used_is_explained_until_its_reason_has_ended() -> None:

@@ -9,12 +9,12 @@ import pytest
 
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases.next_step import NextStep, Shown, next_step
-from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, NAME
+from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, NAME, PLACE
 
 CERTIFICATE = {"code": "permit", "name": NAME, "form": "certificate", "electronic": True}
 PAPER = {"code": "card", "name": NAME, "electronic": False}
-GRANTED = {"status": "closed", "decision": "approved"}
-MISSING = [{"name": "Lease", "is_missing": True}]
+GRANTED = {"status": "closed", "decision": "approved", "outcome": "approved"}
+MISSING = [{"code": "card", "is_handed_in": False, "is_seen": False, "name": "Lease", "is_missing": True}]
 SENT = {
     "is_in_vain": False,
     "is_outdated": False,
@@ -86,7 +86,6 @@ def test_next_step_of_a_correction_depends_on_the_fetched_evidence(
         {},
         {"case": {"status": "accepted"}, "documents": MISSING},
         {"case": GRANTED | {"delivered_by": "post"}},
-        {"case": GRANTED | {"papers": "result-under-way"}},
     ],
 )
 def test_there_may_be_nothing_to_do(situation: dict[str, Any]) -> None:
@@ -101,14 +100,25 @@ def test_non_electronic_document_must_be_brought_to_the_counter() -> None:
 
 
 def test_paper_result_shows_where_to_collect_it() -> None:
-    step = found(GRANTED, result=None)
+    step = found(GRANTED, result=None, result_paper={"state": "ready", "place": PLACE})
     assert step is not None
-    assert (step.is_fetched_at, step.button) == (True, "")
+    assert (step.place, step.button) == (PLACE, "")
 
 
-def test_a_cancelled_licence_is_not_ready_for_collection() -> None:
-    step = found(GRANTED, result={"form": "certificate", "decision": "approved", "status": "revoked"})
-    assert step == NextStep(CATALOGUES["en"]("result.no-more"), is_wish=True)
+@pytest.mark.parametrize(
+    ("state", "words"),
+    [("to-send", "yet to be sent to East hall"), ("under-way", "on its way"), ("to-post", "by post")],
+)
+def test_nobody_is_sent_to_a_hall_that_does_not_have_the_paper(state: str, words: str) -> None:
+    step = found(GRANTED, result_paper={"state": state, "place": PLACE})
+    assert step is not None
+    assert words in step.text
+    assert step.place is None
+
+
+@pytest.mark.parametrize("outcome", ["cancelled", "revoked", "expired"])
+def test_a_licence_that_has_ended_is_not_ready_for_collection(outcome: str) -> None:
+    assert found(GRANTED | {"outcome": outcome}, result={"form": "certificate", "decision": "approved"}) is None
 
 
 def test_a_licence_that_ends_soon_is_renewed_from_its_case() -> None:

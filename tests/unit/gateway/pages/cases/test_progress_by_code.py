@@ -9,7 +9,7 @@ import pytest
 from gateway import metrics
 from gateway.web.templates import static_url
 from onehall.contracts.errors import NotFound, TooManyAttempts
-from tests.support.gateway.fakes import CASE, FILE, NAME, FakeRpc, make_gateway_client
+from tests.support.gateway.fakes import CASE, FILE, NAME, OFFICE, PLACE, FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 
 CODE = "2345-6789-wxyz"
@@ -19,6 +19,8 @@ PROGRESS = {
     "item": "residence-permit",
     "item_name": NAME,
     "department": "civil-affairs",
+    "department_name": OFFICE["name"],
+    "result_paper": None,
     "status": "accepted",
     "decision": None,
     "submitted_at": "2026-11-01T02:03:04Z",
@@ -203,3 +205,34 @@ def test_the_page_shows_a_question_beside_another_task(path: str, kind: str, due
     client = make_gateway_client(FakeRpc({"cases.get_progress": PROGRESS | {"tasks": tasks}}))
     page = client.post(path, data={"number": "OH-1", "code": CODE}, headers={"Accept-Language": "en"}).text
     assert page.index(heading) < page.index("Please answer a question from staff")
+
+
+@pytest.mark.parametrize("path", ["/progress", "/kiosk/progress"])
+def test_the_progress_says_where_to_collect_only_while_the_paper_waits_there(path: str) -> None:
+    def read(state: str, place: object) -> str:
+        approved = {"status": "closed", "decision": "approved", "outcome": "approved"}
+        progress = PROGRESS | approved | {"result_paper": {"state": state, "place": place}}
+        client = make_gateway_client(FakeRpc({"cases.get_progress": progress}))
+        return client.post(f"{path}?lang=en", data={"number": "7", "code": CODE}).raise_for_status().text
+
+    ready = read("ready", PLACE)
+    for words in ("can be collected now", "East hall", "1 Main Street", "Mondays only", "Bring your identity document"):
+        assert words in ready
+    assert "Do not go there yet" in read("under-way", PLACE)
+    collected = read("collected", None)
+    assert "has been collected" in collected
+    assert "Bring your identity document" not in collected
+
+
+@pytest.mark.parametrize(
+    ("state", "words"),
+    [
+        ({"status": "submitted", "lacks_documents": True}, "but required documents are still missing"),
+        ({"status": "closed", "decision": "approved", "outcome": "approved"}, "To see the decision, sign in or take"),
+    ],
+)
+def test_the_progress_says_where_to_go_next(state: dict[str, object], words: str) -> None:
+    gateway = make_gateway_client(FakeRpc({"cases.get_progress": PROGRESS | state}))
+    page = gateway.post("/progress", data={"code": "abcde-fghjk"}, headers={"Accept-Language": "en"}).text
+    assert words in page
+    assert "is checking" not in page

@@ -6,7 +6,7 @@ import re
 import pytest
 
 from onehall.contracts.errors import OTHER_HALL, Fault, InvalidInput, NotPermitted, TooManyAttempts
-from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
+from tests.support.gateway.fakes import CASE, OFFICE, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.staff_admin import POSTED
 
@@ -122,7 +122,11 @@ def test_staff_read_whose_cases_they_see(role, seen):
 
 
 def test_the_number_of_another_halls_case_shows_the_progress_and_how_to_open_it():
-    progress = CASE | {"tasks": [{"kind": "question", "due_on": None}], "history": [], "department_name": None}
+    progress = CASE | {
+        "tasks": [{"kind": "question", "due_on": None}],
+        "history": [],
+        "department_name": OFFICE["name"],
+    }
     refused = NotPermitted("get_case_file", OTHER_HALL)
     responses = {"cases.get_case_file": refused, "cases.get_progress_by_number": progress}
     _, gateway = signed_in(responses, roles=["clerk"])

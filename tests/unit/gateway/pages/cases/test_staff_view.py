@@ -55,7 +55,12 @@ def test_double_submit_still_redirects_to_the_next_case() -> None:
     [([], []), (["deliver"], ["deliver"]), (["deliver", "announce_collection"], ["announce_collection"])],
 )
 def test_a_closed_case_has_a_note_box_only_with_a_button_that_sends_it(actions: list[str], senders: list[str]) -> None:
-    rpc, gateway = staff(file={"case": CASE | {"status": "closed"}, "actions": [*actions, "reopen"]})
+    rpc, gateway = staff(
+        file={
+            "case": CASE | {"status": "closed", "decision": "approved", "outcome": "approved"},
+            "actions": [*actions, "reopen"],
+        }
+    )
     rpc.answers["rating.list_encounters"] = {"items": []}
     page = gateway.get(PAGE).text
     assert 'value="reopen"' in page
@@ -64,7 +69,7 @@ def test_a_closed_case_has_a_note_box_only_with_a_button_that_sends_it(actions: 
 
 
 def test_a_note_stays_in_view_if_a_colleague_has_closed_the_case() -> None:
-    closed = {"case": CASE | {"status": "closed"}, "actions": ["reopen"]}
+    closed = {"case": CASE | {"status": "closed", "decision": "approved", "outcome": "approved"}, "actions": ["reopen"]}
     rpc, gateway = staff(file=closed, act_on_case=CaseChanged("OH-1", 2))
     rpc.answers["rating.list_encounters"] = {"items": []}
     page = gateway.post(SENT_TO, data={"next": "accept", "note": "Good day.", "_version": "1"})
@@ -104,7 +109,9 @@ def test_a_clerk_goes_back_to_the_list_of_cases() -> None:
 @pytest.mark.parametrize(("status", "decision", "is_shown"), [("submitted", None, True), ("closed", "approved", False)])
 def test_only_an_open_case_is_unassigned(status: str, decision: str | None, *, is_shown: bool) -> None:
     rated = {"rating.list_encounters": {"items": [], "next": None}}
-    rpc, gateway = staff(file={"case": CASE | {"status": status, "decision": decision}, "actions": []})
+    rpc, gateway = staff(
+        file={"case": CASE | {"status": status, "decision": decision, "outcome": decision or status}, "actions": []}
+    )
     rpc.answers |= rated
     assert (translate("work.assigned-nobody") in gateway.get(PAGE, headers=ENGLISH).text) == is_shown
 
@@ -188,12 +195,22 @@ def test_a_file_that_failed_its_check_is_not_shown_as_the_correction() -> None:
 
 
 def test_a_decided_case_opens_with_the_corrected_file() -> None:
-    decided = CASE | {"status": "closed", "decision": "approved"}
+    decided = CASE | {"status": "closed", "decision": "approved", "outcome": "approved"}
     rpc, gateway = staff(file=corrected_case() | {"case": decided, "actions": []})
     rpc.answers["rating.list_encounters"] = {"items": []}
     page = gateway.get(PAGE, headers=ENGLISH).text
     assert re.findall('<label for="sheet-(.*?)"', page) == ["lease-2", "lease-1", "card-1"]
     assert 'id="answered"' not in page
+
+
+@pytest.mark.parametrize("seen", [["lease"], []])
+def test_a_sent_back_scan_says_that_the_counter_has_a_new_one_on_paper(seen: list[str]) -> None:
+    file = corrected_case()
+    lease = document_entry("lease", "lease-1")
+    lease["files"][0] |= {"is_rejected": True, "created_at": "2026-11-01T08:00:00+00:00"}
+    file["history"][-1]["details"] = {"seen": seen}
+    _, gateway = staff(file=file | {"documents": documents_of(document_entry("card"), lease)})
+    assert ("received a new one on paper" in gateway.get(PAGE, headers=ENGLISH).text) == bool(seen)
 
 
 def test_the_thumbnail_of_a_copied_file_is_marked() -> None:

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from itertools import product
-from typing import Any
+from typing import Any, get_args
 
 import pytest
 
+from chassis.domain.case_outcome import CaseOutcome
+from chassis.domain.responses.cases import Outcome
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.cases.status_text import for_applicant, for_callers
 from services.cases.rules.workflow import states
-from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM
+from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, OFFICE
 
 BUREAU = {"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"}
 CORRECTION_TEXT = (
@@ -18,6 +20,8 @@ CORRECTION_TEXT = (
     " answer by Monday, 4 January 2027 (that day included). If there is no answer in time, the case ends."
 )
 DUE = {"state": "running", "on": "2027-01-04", "statutory_on": None, "days_left": None, "is_tentative": False}
+EVERY_STATE = [{"status": status} for status in states.OPEN]
+EVERY_STATE += [{"status": states.CLOSED, "outcome": outcome.value} for outcome in CaseOutcome]
 translate = CATALOGUES["en"]
 
 
@@ -30,7 +34,6 @@ def status_text_of(*events: str, language: str = "en", details: dict[str, Any] |
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_case_state_has_a_status_text(language: str) -> None:
-    decisions = {states.CLOSED: ("approved", "refused", None)}
     paper_locations = (
         None,
         states.AT_HALL,
@@ -40,13 +43,12 @@ def test_every_case_state_has_a_status_text(language: str) -> None:
         states.RESULT_AT_HALL,
     )
     dues = ("none", "stopped", "running", "due_soon", "overdue", "escalated")
-    for status, where, due in product(states.STATUSES, paper_locations, dues):
-        for decision in decisions.get(status, (None,)):
-            is_dated = due not in ("none", "stopped")
-            limit = DUE | {"state": due, "on": "2027-01-04" if is_dated else None}
-            text = status_text_of(language=language, status=status, decision=decision, papers=where, due=limit)
-            assert text.endswith("." if language == "en" else "。")
-            assert "-" not in text.replace("2027-01-04", "")
+    for state, where, due in product(EVERY_STATE, paper_locations, dues):
+        is_dated = due not in ("none", "stopped")
+        limit = DUE | {"state": due, "on": "2027-01-04" if is_dated else None}
+        text = status_text_of(language=language, papers=where, due=limit, **state)
+        assert text.endswith("." if language == "en" else "。")
+        assert "-" not in text.replace("2027-01-04", "")
 
 
 @pytest.mark.parametrize(
@@ -62,28 +64,36 @@ def test_every_case_state_has_a_status_text(language: str) -> None:
         ({"status": "accepted"}, ("case.accepted",), "has accepted your application"),
         ({"status": "accepted"}, ("case.accepted", "case.corrected"), "has received what you sent"),
         ({"status": "accepted"}, ("case.approved", "case.closed", "case.reopened"), "again after a review"),
-        (
-            {"status": "accepted", "handled_by": "medical-insurance"},
-            (),
-            "another department to help with your application: Medical Insurance.",
-        ),
         ({"status": "submitted"}, ("case.transferred",), "is now responsible for your application"),
         ({"status": "submitted", "papers": "at-hall"}, (), "Your documents are still at the hall"),
-        ({"status": "submitted", "papers": "under-way"}, (), "when your documents arrive"),
+        ({"status": "submitted", "papers": "under-way"}, (), "Your documents are on their way"),
         (
             {"status": "correction_requested", "answer_by": "2027-01-04", "due": DUE},
             (),
             "Please answer by Monday, 4 January",
         ),
-        ({"status": "lapsed"}, ("case.lapsed",), "we did not get your answer in time"),
-        ({"status": "closed", "decision": "approved", "papers": "result-under-way"}, (), "on its way to the hall"),
-        ({"status": "closed", "decision": "approved", "delivered_by": "post"}, (), "by post"),
-        ({"status": "closed", "decision": "approved"}, ("case.approved", "case.result-revoked"), "no longer valid"),
-        ({"status": "closed", "decision": "refused"}, ("case.refused",), "if you disagree"),
+        ({"status": "lapsed", "outcome": "lapsed"}, ("case.lapsed",), "we did not get your answer in time"),
+        ({"status": "closed", "outcome": "revoked"}, ("case.approved", "case.result-revoked"), "no longer valid"),
+        ({"status": "closed", "decision": "refused", "outcome": "refused"}, ("case.refused",), "if you disagree"),
     ],
 )
 def test_status_text_names_who_acts_next_and_when(case: dict[str, Any], events: tuple[str, ...], words: str) -> None:
     assert words in status_text_of(*events, **case)
+
+
+def test_status_text_names_the_office_that_helps() -> None:
+    offices = FILE["offices"] | {"helping": OFFICE | {"name": {"en": "Medical Insurance"}}}
+    file = FILE | {"case": CASE | {"status": "accepted", "handled_by": "medical-insurance"}, "offices": offices}
+    assert "help with your application: Medical Insurance." in for_applicant(file, translate)
+
+
+@pytest.mark.parametrize(
+    ("state", "words"), [("posted", "by post."), ("ready", "is ready."), ("under-way", "has been approved.")]
+)
+def test_status_text_follows_the_paper(state: str, words: str) -> None:
+    case = CASE | {"status": "closed", "decision": "approved", "outcome": "approved"}
+    file = FILE | {"case": case, "result_paper": {"state": state, "place": None}}
+    assert for_applicant(file, translate).endswith(words)
 
 
 def test_suspension_text_names_the_reason() -> None:
@@ -111,7 +121,10 @@ def test_announced_deadline_is_a_working_day() -> None:
             {"status": "correction_requested", "answer_by": "2027-01-04"},
             CORRECTION_TEXT,
         ),
-        ({"status": "closed", "decision": "approved"}, "The application is approved, and the result is ready."),
+        (
+            {"status": "closed", "decision": "approved", "outcome": "approved"},
+            "The application is approved. To see the decision, sign in or take your identity card to a counter.",
+        ),
     ],
 )
 def test_callers_hear_who_does_what_by_when_and_nothing_about_the_applicant(case: dict[str, Any], words: str) -> None:
@@ -122,14 +135,18 @@ def test_callers_hear_who_does_what_by_when_and_nothing_about_the_applicant(case
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_state_has_a_text_for_callers(language: str) -> None:
-    for status in states.STATUSES:
-        for decision in ("approved", "refused", None) if status == states.CLOSED else (None,):
-            case = CASE | {"status": status, "decision": decision}
-            assert for_callers(FILE | {"case": case}, CATALOGUES[language]).endswith("." if language == "en" else "。")
+    for state in EVERY_STATE:
+        text = for_callers(FILE | {"case": CASE | state}, CATALOGUES[language])
+        assert text.endswith("." if language == "en" else "。")
+
+
+def test_every_outcome_has_a_word_for_lists_and_is_in_the_api() -> None:
+    assert set(get_args(Outcome)) == set(CaseOutcome)
+    assert all(f"{family}.{outcome}" in translate for family in ("status", "done") for outcome in CaseOutcome)
 
 
 def test_superseded_certificate_is_not_offered_for_collection() -> None:
-    file = FILE | {"case": CASE | {"status": "closed", "decision": "approved"}, "result": {"status": "superseded"}}
+    file = FILE | {"case": CASE | {"status": "closed", "outcome": "replaced"}}
     assert for_applicant(file, translate) == translate("stands.replaced")
 
 

@@ -6,7 +6,7 @@ from tests.support.gateway.fakes import FakeRpc, make_gateway_client, web_sessio
 
 
 def test_only_unlimited_permissions_are_listed_with_a_link_to_all():
-    ward = {"id": "m-1", "kind": "acts", "name": "李小雨", "item": None, "number": None}
+    ward = {"id": "m-1", "kind": "acts", "account": "ward", "name": "李小雨", "item": None, "number": None}
     family = [ward, ward | {"id": "m-2", "item": "elderly-card"}, ward | {"id": "m-3", "kind": "asked"}]
     nothing = {"items": [], "has_more": False}
     responses = {

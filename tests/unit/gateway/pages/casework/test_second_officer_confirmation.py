@@ -24,7 +24,7 @@ from tests.support.gateway.fakes import (
 ENGLISH = {"Accept-Language": "en"}
 translate = CATALOGUES["en"]
 PAGE = "/cases/OH-1"
-CLOSED = CASE | {"status": "closed", "decision": "approved", "sequence": 4}
+CLOSED = CASE | {"status": "closed", "decision": "approved", "outcome": "approved", "sequence": 4}
 REQUEST = {
     "id": "r-1",
     "act": "reopen",

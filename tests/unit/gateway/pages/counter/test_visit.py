@@ -8,6 +8,8 @@ from typing import Any
 
 import pytest
 
+from gateway.i18n import CATALOGUES
+from gateway.pages.cases.action_forms import DeliveryForm, Layout
 from gateway.pages.counter.card_reader import number_in
 from onehall.contracts.errors import (
     ActionNotAllowed,
@@ -22,7 +24,18 @@ from onehall.contracts.identity_documents import recognized
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
 from tests.support.gateway.channels import visit_of
 from tests.support.gateway.counter import ANOTHER, ANSWERS, FORM, filing, serving
-from tests.support.gateway.fakes import CASE, FILE, ITEM, FakeRpc, GatewayClient, documents_of, make_token
+from tests.support.gateway.fakes import (
+    CASE,
+    FILE,
+    ITEM,
+    SHOWN,
+    UNRATED,
+    FakeRpc,
+    GatewayClient,
+    documents_of,
+    listed,
+    make_token,
+)
 
 NUMBER = "11010519491231002X"
 COUNTER_ENTRY = {"item": ITEM["code"], "item_name": ITEM["name"], "number": "OH-1", "on": None, "status": "submitted"}
@@ -313,6 +326,14 @@ def test_rating_screen_requires_the_person_to_be_present() -> None:
         assert gateway.get(screen, headers=EN).status_code == status
 
 
+@pytest.mark.parametrize(("papers", "is_due"), [("at-hall", True), ("under-way", False), (None, False)])
+def test_the_receipt_reminds_the_clerk_of_documents_for_another_region(papers: str | None, is_due: bool) -> None:
+    _, gateway = serving(**{"cases.get_case_file": FILE | {"case": CASE | {"papers": papers}}})
+    page = gateway.get("/hall/visit/cases/OH-1/receipt", headers=EN).text
+    assert ("Send documents on" in page, 'href="/cases/OH-1"' in page) == (is_due, is_due)
+    assert "will start when" not in page
+
+
 def test_the_receipt_has_number_code_and_office_on_one_page() -> None:
     case = CASE | {"progress_code": "abcd-efgh-jkmn", "status": "accepted"}
     _, gateway = serving(**{"cases.get_case_file": FILE | {"case": case}})
@@ -347,9 +368,13 @@ def test_a_receipt_can_be_printed_again_with_its_true_title(status: str, events:
     [
         ({"status": "submitted"}, ["Submitted"], True),
         ({"status": "accepted"}, ["Submitted", "Accepted"], False),
-        ({"status": "closed", "decision": "approved"}, ["Submitted", "Accepted", "Decided"], False),
-        ({"status": "closed", "decision": "refused"}, [], False),
-        ({"status": "not_accepted"}, [], False),
+        (
+            {"status": "closed", "decision": "approved", "outcome": "approved"},
+            ["Submitted", "Accepted", "Decided"],
+            False,
+        ),
+        ({"status": "closed", "decision": "refused", "outcome": "refused"}, [], False),
+        ({"status": "not_accepted", "outcome": "not_accepted"}, [], False),
     ],
 )
 def test_the_receipt_looks_like_success_only_as_far_as_the_case_has_come(
@@ -427,3 +452,109 @@ def test_a_company_is_offered_services_for_companies() -> None:
     rpc, gateway = serving(**{"identity.get_visit": company_visit(), "cases.list_items": found})
     assert "/hall/visit/items/food/form" in gateway.get("/hall/visit/").text
     assert "organisation" in rpc.of("cases.list_items")[0]
+
+
+def show_visit(*entries: dict[str, Any], query: str = "") -> str:
+    offered = {"popular": [], "themes": [], "total": 0}
+    _, gateway = serving(**{"cases.get_counter": list(entries), "cases.get_offered_at": offered})
+    return gateway.get(f"/hall/visit/{query}", headers=EN).raise_for_status().text
+
+
+@pytest.mark.parametrize("next_step", ["take", "correct"])
+def test_a_correction_says_what_was_wrong_and_leads_to_the_upload(next_step: str) -> None:
+    papers = [DOCUMENTS[0] | {"reason": "expired", "text": "Page 2, too."}]
+    request = {"next": next_step, "status": "correction_requested", "papers": papers, "note": "Bring <the new> one."}
+    page = show_visit(COUNTER_ENTRY | request)
+    assert "Lease (it has expired) — Page 2, too." in page
+    assert "Bring &lt;the new&gt; one." in page
+    assert 'href="/hall/visit/cases/OH-1/correct"' in page
+
+
+def test_the_counters_camera_works_in_a_correction() -> None:
+    file = FILE | {"case": CASE | {"status": "correction_requested"}, "actions": ["correct"]}
+    _, gateway = serving(**{"cases.get_case_file": file, "cases.list_earlier_files": {}})
+    page = gateway.get("/hall/visit/cases/OH-1/correct").raise_for_status()
+    assert "camera=(self)" in page.headers["permissions-policy"]
+
+
+def test_the_form_shows_the_files_that_its_draft_has() -> None:
+    file = {"id": "file-1", "status": "clean", "name": "lease.pdf", "fault": None, "length": 9, "received": 9}
+    item = ITEM | {"documents": [DOCUMENTS[0] | {"required": True, "source": "applicant"}]}
+    documents = documents_of({"code": "lease", "types": ["pdf"], "files": [file | {"media_type": "application/pdf"}]})
+    _, gateway = serving(**FakeDraft(item, documents=documents).answers)
+    assert re.search('href="/hall/visit/documents/file-1"[^>]*>lease.pdf', gateway.get(FORM).text)
+
+
+@pytest.mark.parametrize("done", ["deliver", "correct", "supply"])
+def test_the_clerk_can_ask_for_a_rating_after_each_service(done: str) -> None:
+    assert 'href="/hall/visit/cases/OH-1/screen"' in show_visit(query=f"?done={done}&case=OH-1&entry=5")
+
+
+def test_somebody_without_a_smartphone_rates_on_the_counters_screen() -> None:
+    answers = {"cases.get_encounters_by_code": SHOWN, "rating.list_encounters": listed(UNRATED)}
+    rpc, gateway = serving(**answers, **{"cases.get_case": CASE | {"progress_code": "abcde-fghjk"}})
+    screen = gateway.get("/hall/visit/cases/OH-1/screen", headers=EN).text
+    form = gateway.post("/rate", data=Filled(screen, "rate-here").fields, headers=EN).text
+    typed = Filled(form, "rating").fields
+    assert "anonymous" in typed, "clerks can read the ratings that have a name"
+    assert 'autocomplete="off"' in form.partition('id="rating"')[2].partition(">")[0]
+    pages = set()
+    for score, answer_by in ((5, None), (1, "2026-03-09")):
+        rpc.answers["rating.rate_encounter"] = {"score": score, "answer_by": answer_by, "code": "wxyz-2345-6789"}
+        thanks = gateway.post("/rate", data=typed | {"score": str(score)}, headers=EN)
+        assert thanks.headers["refresh"].endswith("url=/rate/over")
+        pages.add(thanks.text.partition("<main")[2].partition("</main>")[0])
+    [page] = pages
+    assert "wxyz-2345-6789" in page
+    assert [origin["is_clerks"] for *_, origin in rpc.of("rating.rate_encounter")] == [True, True]
+
+
+def print_receipt(**changes: Any) -> str:
+    item = ITEM | {"documents": [{"code": "lease", "name": {"en": "Lease"}, "source": "applicant", "required": True}]}
+    _, gateway = serving(**{"cases.get_case_file": FILE | {"item": item} | changes})
+    page = gateway.get("/hall/visit/cases/OH-1/receipt", headers=EN).raise_for_status().text
+    return page.partition("<article")[2].partition("</article>")[0]
+
+
+@pytest.mark.parametrize(("status", "is_named"), [("submitted", True), ("withdrawn", False)])
+def test_the_receipt_names_the_documents_that_are_still_missing(status: str, is_named: bool) -> None:
+    receipt = print_receipt(case=CASE | {"status": status}, documents=documents_of(missing=["lease"]))
+    assert ("Lease" in receipt.partition("Still needed")[2]) == is_named
+
+
+def test_the_receipt_names_what_the_department_has_asked_for() -> None:
+    details = {"missing": [{"document": "lease"}, {"text": "Bank account"}]}
+    request = FILE["history"][0] | {"event": "case.correction-requested", "details": details}
+    case = CASE | {"status": "correction_requested", "answer_by": "2026-12-20"}
+    needed = print_receipt(case=case, history=[request]).partition("Still needed")[2]
+    assert "Lease" in needed
+    assert "Bank account" in needed
+
+
+def test_a_clerk_who_finds_nothing_is_told_where_else_an_application_can_be() -> None:
+    _, gateway = serving(**{"identity.prove_presence": NotFound("person", "")})
+    unknown = gateway.post("/hall/visits", data={"id_number": NUMBER}, headers=EN).text
+    assert "registered online" in unknown
+    assert "registered online" in show_visit()
+    assert "closed an account" in show_visit()
+    assert "registered online" not in show_visit(COUNTER_ENTRY | {"next": "print"})
+
+
+def test_a_moved_certificate_can_be_printed_and_handed_over() -> None:
+    answers = {
+        "identity.get_known_facts": {"name": "张三"},
+        "cases.find_earlier_certificates": [],
+        "cases.transfer_certificate": None,
+    }
+    _, gateway = serving(**answers)
+    moved = gateway.post("/hall/visit/earlier-certificates", data={"case": "OH-1", "seen": "1"})
+    page = gateway.get(moved.headers["location"]).raise_for_status().text
+    assert 'href="/cases/OH-1/result"' in page
+    assert 'href="/cases/OH-1"' in page
+
+
+@pytest.mark.parametrize(("paper", "first"), [({"state": "ready"}, "counter"), (None, "download")])
+def test_a_paper_that_waits_at_the_hall_is_delivered_at_the_counter_by_default(paper: Any, first: str) -> None:
+    file: Any = FILE | {"choices": {"deliver": ["download", "counter", "post"]}, "result_paper": paper}
+    form = DeliveryForm("deliver", Layout.FIELDS, words="delivered-by")
+    assert form.list_answers(file, CATALOGUES["en"])[0][0] == first

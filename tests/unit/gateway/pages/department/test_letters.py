@@ -218,7 +218,7 @@ def test_page_constants_match_those_of_notify():
 
 def test_letters_are_offered_only_for_topics_that_support_them():
     chosen = {"locale": "en", "channels": ["inbox"], "topics": {}, "offered": ["inbox", "mail", "letter"]}
-    chosen |= {"time_zone": "Asia/Shanghai", "quiet_hours": None, "digest": None}
+    chosen |= {"time_zone": "Asia/Shanghai", "quiet_hours": None, "digest": None, "without_address": []}
     _, gateway = signed_in({"notify.get_preferences": chosen})
     page = gateway.get("/inbox/preferences").text
     assert 'id="by-action-letter"' in page

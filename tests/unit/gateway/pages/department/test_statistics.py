@@ -12,7 +12,10 @@ from tests.support.gateway.fakes import NAME, FakeRpc, bearer, make_gateway_clie
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.statistics import COUNTS, STATISTICS, TIMES
 
-SHARES = {"corrected": {"share": 0.39, "bound": None}, "refused": {"share": 0.1, "bound": "at_most"}}
+SHARES = {
+    "corrected": {"share": 0.39, "bound": None, "upper": None},
+    "refused": {"share": 0.1, "bound": "at_most", "upper": None},
+}
 GROUP = {"trait": "age", "value": "from-60", "decided": 410, **SHARES, "at_counter": None, "days": 6}
 WORSE = STATISTICS | {
     "fairness": [{"item": "residence-permit", "item_name": NAME, "groups": [GROUP | {"worse": ["corrected", "days"]}]}]

@@ -185,7 +185,13 @@ def test_who_asks_for_a_declared_document_sees_that_it_was_declared() -> None:
 
 
 def test_the_worklist_shows_what_is_to_be_checked_and_what_is_late() -> None:
-    row = CASE | {"item_name": NAME, "status": "closed", "decision": "approved", "check_by": "2026-12-01"}
+    row = CASE | {
+        "item_name": NAME,
+        "status": "closed",
+        "decision": "approved",
+        "outcome": "approved",
+        "check_by": "2026-12-01",
+    }
     cases = {"items": [row | {"is_late": True}, row | {"is_late": False}], "next": None}
     rpc, gateway = signed_in(
         {"cases.list_work": cases, "rating.get_work_counts": {}}, roles=["officer"], department="civil-affairs"

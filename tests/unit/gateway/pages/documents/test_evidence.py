@@ -60,7 +60,15 @@ REQUEST = {
         "required": ["full_name"],
     },
 }
-HANDED_IN = {"id": "f-1", "name": "a.pdf", "length": 1, "received": 1, "status": "clean", "fault": None}
+HANDED_IN = {
+    "id": "f-1",
+    "name": "a.pdf",
+    "length": 1,
+    "received": 1,
+    "status": "clean",
+    "fault": None,
+    "media_type": "application/pdf",
+}
 translate = CATALOGUES["en"]
 OFFICER: dict[str, Any] = {"roles": ["officer"], "department": "civil-affairs"}
 
@@ -95,7 +103,7 @@ def test_a_consent_of_the_filing_that_cannot_be_used_is_explained_until_the_docu
     handed_in = documents_of(ASKED_FILES | {"files": [HANDED_IN]})
     assert words not in case_page("wanted", history=[filed], documents=handed_in)
     assert words not in case_page("asked", history=[filed])
-    assert words not in case_page("wanted", case={"status": "withdrawn"}, history=[filed])
+    assert words not in case_page("wanted", case={"status": "withdrawn", "outcome": "withdrawn"}, history=[filed])
 
 
 @pytest.mark.parametrize(
@@ -125,6 +133,21 @@ def test_correction_that_ends_a_consent_explains_it_and_offers_a_new_one() -> No
     assert str(escape(translate("unused-consent.answers-changed"))) in page
     assert translate("next.consent-button") in page
     assert "govuk-error-message" not in page, "nobody has made a mistake"
+
+
+def test_the_next_step_does_not_offer_to_get_a_document_that_was_handed_in() -> None:
+    handed_in = documents_of(ASKED_FILES | {"files": [HANDED_IN]})
+    page = case_page("wanted", may=["consent"], documents=handed_in)
+    assert "a.pdf" in page
+    assert translate("next.consent-button") not in page
+
+
+def test_the_next_step_names_a_document_that_its_source_has_not_found() -> None:
+    words = "“Permit card” was not found"
+    assert words in case_page("not-found", may=["consent"])
+    handed_in = documents_of(ASKED_FILES | {"files": [HANDED_IN]})
+    assert words not in case_page("not-found", documents=handed_in)
+    assert words not in case_page("not-found", case={"status": "withdrawn", "outcome": "withdrawn"})
 
 
 def test_api_lists_the_possible_actions_for_expired_evidence() -> None:
@@ -182,7 +205,7 @@ def test_staff_are_not_shown_what_nobody_has_asked_for() -> None:
 
 
 def test_a_case_that_ended_shows_what_was_used_and_asks_nothing() -> None:
-    closed = {"status": "withdrawn"}
+    closed = {"status": "withdrawn", "outcome": "withdrawn"}
     assert "evidence-permit" not in case_page("ended", case=closed)
     page = case_page("used", case=closed, fields={"full_name": "张三"})
     assert "evidence-permit" in page

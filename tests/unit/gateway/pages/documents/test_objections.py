@@ -16,7 +16,7 @@ OBJECTION = {"fields": [DATE], "note": "<b>20日</b>", "at": "2027-01-04T01:30:0
 SENT = {"id": "k7mq-4xhd-w2pn", "department": "civil-affairs", "due_on": "2027-01-13"}
 
 
-def make_answers(source_kind: str = "department") -> dict[str, Any]:
+def make_answers(source_kind: str = "department", front_office: str | None = None) -> dict[str, Any]:
     evidence = {
         "id": "e-1",
         "source_kind": source_kind,
@@ -27,6 +27,8 @@ def make_answers(source_kind: str = "department") -> dict[str, Any]:
     }
     disputable = {"evidence": evidence, "name": {"zh-Hans": "结婚证"}, "number": "J-417", "fields": [DATE]}
     disputable["is_restricted"] = False
+    disputable["source_department"] = "civil-affairs" if source_kind == "department" else None
+    disputable["front_office"] = front_office
     return {
         "cases.get_disputable": disputable,
         "cases.object_to_evidence": disputable | {"evidence": evidence | {"objection": OBJECTION}},
@@ -36,19 +38,34 @@ def make_answers(source_kind: str = "department") -> dict[str, Any]:
     }
 
 
-@pytest.mark.parametrize(("source_kind", "is_front_office"), [("department", False), ("organisation", True)])
-def test_the_page_names_the_recipient_and_shows_what_it_gets(source_kind: str, is_front_office: bool) -> None:
-    rpc, gateway = signed_in(make_answers(source_kind))
+@pytest.mark.parametrize(
+    ("source_kind", "department", "name"),
+    [("department", "civil-affairs", "民政局"), ("organisation", "market-regulation", "市场监督管理局")],
+)
+def test_button_and_receipt_name_the_recipient_and_what_it_gets(source_kind: str, department: str, name: str) -> None:
+    rpc, gateway = signed_in(make_answers(source_kind, front_office="market-regulation"))
     page = gateway.get(URL).raise_for_status().text
-    assert ("发给总服务台核对" in page) == is_front_office
     receipt = gateway.post(URL, data={"fields": "married_on", "note": OBJECTION["note"]}).raise_for_status().text
+    assert f"发给{name}核对" in page
+    assert f"已发给{name}" in receipt
     [(message, recipient, case, _)] = rpc.of("rating.write_message")
-    assert (recipient.get("is_front_office", False), case) == (is_front_office, None)
+    assert (recipient["department"], case) == (department, None)
+    assert recipient.get("is_front_office", False) == (source_kind == "organisation")
     *heading, fields, _ = message["text"].splitlines()
     assert heading[1:] == ["姓名或名称：沈柏舟", "号码：J-417"]
     assert all(line in page for line in heading)
     assert fields == "有误的内容：登记日期"
     assert "&lt;b&gt;20日" in receipt
+
+
+def test_without_a_recipient_the_objection_stays_and_both_pages_say_whom_to_contact() -> None:
+    rpc, gateway = signed_in(make_answers("organisation"))
+    page = gateway.get(URL).text
+    receipt = gateway.post(URL, data={"fields": "married_on"}).text
+    assert "已随申请保存" in receipt
+    assert "联系民政局" in page
+    assert "联系民政局" in receipt
+    assert rpc.of("rating.write_message") == []
 
 
 def test_an_agents_objection_stays_in_the_case() -> None:

@@ -21,6 +21,7 @@ TOTAL: dict[str, Any] = {
     "good_rate": 0.988,
     **dict.fromkeys(SHARES, 0.5),
     "bounds": {},
+    "upper_bounds": {},
 }
 FEW = TOTAL | {"rated": 100, "good_rate": 0.96, "settled_rate": None, "bounds": {"good_rate": "at_least"}}
 STATISTICS: dict[str, Any] = {
@@ -63,6 +64,13 @@ def test_a_bound_or_a_hidden_rate_has_no_bar() -> None:
         return make_gateway_client(rpc).get("/figures/").text.count('class="oh-bar"')
 
     assert count_bars(FEW) == count_bars(TOTAL | {"good_rate": None}) == count_bars(TOTAL) - 1
+
+
+def test_a_range_is_shown_whole_in_page_and_file() -> None:
+    ranged = FEW | {"good_rate": 0.64, "upper_bounds": {"good_rate": 0.85}}
+    client = make_gateway_client(FakeRpc(answers(total=ranged)))
+    assert "64–85\N{NO-BREAK SPACE}%" in client.get("/figures/?lang=en").text
+    assert "0.64..0.85" in client.get("/figures/ratings.csv").text
 
 
 def test_a_township_with_two_spellings_is_offered_once() -> None:

@@ -131,11 +131,12 @@ def test_only_its_officers_open_the_forms_of_a_place():
 
 
 def test_public_page_lists_by_name_with_each_period():
-    batch = {"first_month": "2026-01", "last_month": "2026-02", "rated": 30, "good_rate": 0.9, "bounds": {}}
+    batch = {"first_month": "2026-01", "last_month": "2026-02", "rated": 30, "good_rate": 0.64}
+    batch |= {"bounds": {"good_rate": "at_least"}, "upper_bounds": {"good_rate": 0.85}}
     items = [{"name": names("东篱"), "batch": batch}, {"name": names("白鹭"), "batch": None}]
     found = {"districts": KNOWN["regions"], "district": "511602", "kind": "clinic", "batch_size": 30}
     _, gateway = signed_in({"rating.list_published_places": found | {"items": items, "has_more": False}})
     page = Page(gateway.get("/figures/places", headers=ENGLISH)).text
     assert page.index("白鹭") < page.index("Too few ratings") < page.index("东篱")
-    for shown in ("January 2026 – February 2026", "90% good", "about 30 ratings", "Visits are not verified"):
+    for shown in ("January 2026 – February 2026", "64–85% good", "about 30 ratings", "Visits are not verified"):
         assert shown in page

@@ -28,6 +28,7 @@ REPEAT = {
     "item_name": NAME,
     "status": "closed",
     "decision": "approved",
+    "outcome": "approved",
     "submitted_at": AT,
     "valid_until": None,
 }
@@ -71,7 +72,12 @@ def test_leftover_draft_links_to_the_case_filed_since(page: str) -> None:
 def test_an_officer_reads_which_other_case_has_the_number(
     repeat: dict[str, Any], status: str, *, is_link: bool
 ) -> None:
-    case = CASE | {"status": status, "applicant": "somebody", "decision": "approved" if status == "closed" else None}
+    case = CASE | {
+        "status": status,
+        "applicant": "somebody",
+    }
+    if status == "closed":
+        case |= {"decision": "approved", "outcome": "approved"}
     file = FILE | {"case": case, "repeats": [repeat], "actions": []}
     more = {"rating.list_encounters": {"items": []}}
     _, gateway = signed_in({"cases.get_case_file": file} | more, roles=["officer"], department="civil-affairs")
@@ -122,3 +128,12 @@ def test_visit_list_shows_duplicates() -> None:
     page = gateway.get("/hall/visit/", headers=EN).text
     assert 'href="/cases/OH-8"' in page
     assert translate.word("department", "civil-affairs") in page
+
+
+def test_the_last_page_of_an_early_renewal_names_the_day_on_which_its_period_opens() -> None:
+    renewal = {"renew_by": None, "is_past_renew_by": False, "too_early_until": "2027-10-25"}
+    draft = FakeDraft()
+    draft.item = draft.item | {"renewal": renewal}
+    _, gateway = signed_in(draft.answers)
+    page = gateway.get(f"/drafts/{draft.draft['id']}/check", headers={"Accept-Language": "en"}).text
+    assert "the renewal period begins on 25 October 2027" in page.replace("\xa0", " ")

@@ -44,7 +44,10 @@ def test_an_ending_comes_first_with_its_reason_and_the_button_if_allowed():
     entry = HISTORY[0] | {"event": "case.not-accepted", "note": "The lease has ended"}
     for is_allowed in (True, False):
         page = open_case(
-            case=CASE | {"status": "not_accepted"}, history=[entry], actions=[], may_apply_again=is_allowed
+            case=CASE | {"status": "not_accepted", "outcome": "not_accepted"},
+            history=[entry],
+            actions=[],
+            may_apply_again=is_allowed,
         )
         card = page.partition("<h1")[2].partition("</section>")[0]
         assert ("The lease has ended" in card, "/cases/OH-1/again" in card) == (True, is_allowed)

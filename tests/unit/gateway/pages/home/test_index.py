@@ -45,7 +45,6 @@ WAITING: list[dict[str, Any]] = [
 ]
 OFFERS = [
     {"item": "elderly-card", "item_name": CARD, "why": "age", "age": 60},
-    {"item": "residence-permit", "item_name": NAME, "why": "end", "on": "2027-02-01", "name": NAME, "number": "OH-6"},
     {"item": "residence-permit", "item_name": NAME, "why": "result", "after": "elderly-card", "after_name": CARD},
 ]
 DUE = CASE["due"] | {"on": "2027-01-14"}
@@ -158,7 +157,7 @@ def test_offer_shows_its_reason_and_can_be_switched_off_and_on(base: str) -> Non
     gateway.cookies.set("onehall_app", "w-1")
     page = gateway.get(f"{base}/?lang=en").text
     assert rpc.of("cases.get_overview") == [(63,)]
-    for why in ("You are 60 or older", "is valid until 1 February 2027", "“Elderly concession card” was approved"):
+    for why in ("You are 60 or older", "“Elderly concession card” was approved"):
         assert why in page
     assert f'href="{base}/items/elderly-card"' in page
     switched = gateway.post(f"{base}/account/offers", data={"item": "elderly-card", "show": "no"})
@@ -207,16 +206,29 @@ def test_search_form_keeps_the_theme_filter() -> None:
     assert rpc.of("cases.list_items")[0][8] == "health"
 
 
+def test_my_applications_lead_to_a_bundle_that_has_ended_and_say_what_no_longer_counts() -> None:
+    card = dict.fromkeys(("en", "zh-Hans", "zh-Hant"), "Card")
+    joint = {"number": "J-1", "item_name": CASE["item_name"], "outcome": "not_approved", "not_begun": [card]}
+    part = CASE | {"status": "closed", "outcome": "revoked", "result": None, "joint_case": joint}
+    empty = {"items": [], "has_more": False}
+    _, gateway = signed_in(
+        {"cases.list_by_state": {"waiting": [], "under_way": empty, "done": empty | {"items": [part]}}}
+    )
+    page = gateway.get("/cases?lang=en").text
+    for shown in ('href="/joint/J-1"', "No part is approved", "Revoked, no longer valid", "Card", "Not started"):
+        assert shown in page
+
+
 def test_my_applications_are_in_three_parts() -> None:
     open_case = CASE | {"number": "OH-8", "status": "accepted", "due": DUE}
-    done = CASE | {"number": "OH-9", "status": "closed", "decision": "approved"}
+    done = CASE | {"number": "OH-9", "status": "closed", "decision": "approved", "outcome": "approved"}
     states = {
         "waiting": WAITING[:1],
         "under_way": {"items": [open_case, CASE | {"number": "OH-10", "due": DUE}], "has_more": True},
         "done": {
             "items": [
                 done | {"result": {"form": "certificate", "valid_until": "2027-12-01"}},
-                CASE | {"number": "OH-7", "status": "withdrawn", "result": None},
+                CASE | {"number": "OH-7", "status": "withdrawn", "outcome": "withdrawn", "result": None},
             ],
             "has_more": False,
         },
@@ -360,3 +372,11 @@ def test_only_a_service_that_needs_a_counter_is_tagged_in_person_only(facts: dic
     found = {"items": [SERVICE | {"department": "police"} | facts], "total": 1, "next": None}
     page = make_gateway_client(FakeRpc({"cases.list_items": found})).get("/?q=permit&lang=en").text
     assert re.findall("No online application here|In person only", page) == tags
+
+
+def test_my_cases_say_that_documents_are_missing() -> None:
+    under_way = {"items": [CASE | {"due": DUE, "lacking": 1}], "has_more": False}
+    states = {"waiting": [], "under_way": under_way, "done": {"items": [], "has_more": False}}
+    page = signed_in({"cases.list_by_state": states})[1].get("/cases?lang=en").text
+    assert "Documents are still missing" in page
+    assert "whether anything is missing" not in page

@@ -11,7 +11,7 @@ import pytest
 from gateway.pages.kiosk.start import CHOICES
 from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, TooManyAttempts
 from tests.support.gateway.channels import at, session_of
-from tests.support.gateway.fakes import CASE, FILE, NAME, FakeRpc, GatewayClient
+from tests.support.gateway.fakes import CASE, FILE, NAME, OFFICE, FakeRpc, GatewayClient
 from tests.support.gateway.kiosk import NUMBER, OWN, PAGE, signed_in
 
 NEXT = "/kiosk/cases"
@@ -112,7 +112,7 @@ def test_home_page_has_four_choices_and_makes_no_rpc() -> None:
 
 
 def test_progress_needs_no_sign_in_and_shows_no_whole_number() -> None:
-    progress = CASE | {"number": NUMBER, "awaited": "department", "missing": [], "history": []}
+    progress = CASE | {"number": NUMBER, "department_name": OFFICE["name"], "missing": [], "history": []}
     _, gateway = at(None, {"cases.get_progress": progress})
     assert 'data-keypad="code"' in gateway.get("/kiosk/progress", headers=PAGE).text
     page = gateway.post("/kiosk/progress", data={"number": NUMBER, "code": "abcd-efgh-jkmn"}, headers=PAGE)
@@ -127,7 +127,10 @@ def test_names_and_numbers_are_masked_and_no_link_leaves_the_kiosk() -> None:
     states = {
         "waiting": [WAITING],
         "under_way": {"items": [ROW], "has_more": False},
-        "done": {"items": [ROW | {"status": "closed", "decision": "approved"}], "has_more": False},
+        "done": {
+            "items": [ROW | {"status": "closed", "decision": "approved", "outcome": "approved"}],
+            "has_more": False,
+        },
     }
     _, gateway = signed_in(**{"cases.list_by_state": states})
     for path in ("/kiosk/", "/kiosk/cases", f"/kiosk/cases/{NUMBER}", "/kiosk/idle", "/kiosk/nothing"):
@@ -162,7 +165,8 @@ def test_case_page_shows_the_next_step() -> None:
 
 def test_a_refusal_after_a_reopening_can_be_printed() -> None:
     closed = ROW | {"status": "closed"}
-    refused, approved = closed | {"decision": "refused"}, closed | {"number": "OH-2", "decision": "approved"}
+    refused, approved = closed | {"outcome": "refused"}, closed | {"number": "OH-2", "outcome": "approved"}
+    revoked = closed | {"number": "OH-3", "decision": "approved", "outcome": "revoked"}
     certificate = {"name": NAME, "named": "张三", "issued_on": "2026-11-01"}
     certificates = [
         certificate | {"case": refused["number"], "status": "revoked"},
@@ -171,7 +175,7 @@ def test_a_refusal_after_a_reopening_can_be_printed() -> None:
     _, gateway = signed_in(
         **{
             "cases.list_certificates": {"items": certificates, "next": None, "to_fetch": []},
-            "cases.list_cases": {"items": [refused, approved], "next": None},
+            "cases.list_cases": {"items": [refused, approved, revoked], "next": None},
         }
     )
     page = gateway.get("/kiosk/print", headers=PAGE).text

@@ -140,7 +140,7 @@ def test_client_without_cookies_is_flagged_as_new_and_sees_that_its_rating_is_he
 def test_the_answer_is_for_whoever_has_the_code(rpc):
     rating = {"department": "civil-affairs", "month": "2026-03", "score": 1, "comment": "<i>", "answers": ["Sorry."]}
     rating["actions"] = ["satisfied"]
-    rpc.answers["rating.get_anonymous_rating"] = rating
+    rpc.answers["rating.get_rating_by_code"] = rating
     gateway = make_gateway_client(rpc)
     page = gateway.post("/rate/answer", data={"code": CODE}, headers=ENGLISH)
     assert "Sorry." in page.text
@@ -148,8 +148,27 @@ def test_the_answer_is_for_whoever_has_the_code(rpc):
     rpc.answers["rating.reply_to_answer"] = rating | {"actions": []}
     assert 'name="reply"' not in gateway.post("/rate/answer", data={"code": CODE, "reply": "satisfied"}).text
     assert rpc.of("rating.reply_to_answer") == [(CODE, "satisfied")]
-    rpc.answers["rating.get_anonymous_rating"] = NotFound("rating")
+    rpc.answers["rating.get_rating_by_code"] = NotFound("rating")
     assert gateway.post("/rate/answer", data={"code": "x"}, headers=ENGLISH).status_code == 404
+
+
+def test_a_promised_answer_is_read_with_the_ratings_code(rpc):
+    rpc.answers["rating.rate_encounter"] = {"score": 2, "answer_by": "2026-03-09", "code": GIVEN["code"]}
+    thanks = make_gateway_client(rpc).post("/rate", data=FORM, headers=ENGLISH).text
+    assert f"{BASE}/rate/answer" in thanks
+    assert "page of your application" not in thanks
+
+
+def test_the_answer_can_be_read_at_a_kiosk(rpc):
+    rating = {"department": "civil-affairs", "month": "2026-03", "score": 1, "comment": None, "answers": ["Sorry."]}
+    rpc.answers["rating.get_rating_by_code"] = rating | {"actions": ["satisfied"]}
+    gateway = make_gateway_client(rpc)
+    assert 'href="/kiosk/rate/answer"' in gateway.get("/kiosk/progress").text
+    assert 'data-keypad="code"' in gateway.get("/kiosk/rate/answer").text
+    page = gateway.post("/kiosk/rate/answer", data={"code": CODE}, headers=ENGLISH)
+    assert "Sorry." in page.text
+    assert 'action="/kiosk/rate/answer"' in page.text
+    assert page.headers["refresh"].endswith("url=/kiosk/timeout")
 
 
 def test_officers_choose_region_and_hall_from_what_their_department_has():

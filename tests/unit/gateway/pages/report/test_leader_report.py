@@ -165,6 +165,14 @@ def test_a_bound_has_no_bar_and_no_rank_in_page_and_pdf():
         assert re.search("85%.*不参与排名.*?住建局.*?≥69%", text, re.DOTALL)
 
 
+def test_a_range_is_ranked_by_its_middle_and_written_whole():
+    ranged = AT_LEAST | {"good_rate": 0.64, "upper_bounds": {"good_rate": 0.85}}
+    _, gateway = as_leader(BUSY, rating_report(departments={"health": ratings(100, 15), "housing": ranged}))
+    chart = re.findall("<figure.*?</figure>", gateway.get("/report").text, re.DOTALL)[-1]
+    assert re.findall(r'oh-shares__bar" width="(.*?)"', chart) == ["74.5%", "85.0%"]
+    assert "64–85%" in chart
+
+
 def with_history(report, months):
     return report | {"history": dict(zip(list_months(), months, strict=True))}
 

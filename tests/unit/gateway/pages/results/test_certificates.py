@@ -8,14 +8,13 @@ from gateway.i18n import CATALOGUES
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, ItemNotOnline, TooManyDrafts
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.channels import at, session_of
-from tests.support.gateway.fakes import EMPTY_START, NAME, FakeRpc, make_gateway_client
+from tests.support.gateway.fakes import EMPTY_START, NAME, PLACE, FakeRpc, make_gateway_client
 from tests.support.gateway.results import NUMBER, RESULT
 from tests.support.gateway.sessions import signed_in
 
 EN = {"Accept-Language": "en", "Accept": "text/html"}
 PERMIT = shipped().get("residence-permit").description
 CERTIFICATE = RESULT | {"renewable_from": "2027-10-25", "may_renew": True}
-HALL = {"code": "here", "name": NAME, "address": {"en": "1 Main Street"}, "phone": "0826-5550100", "hours": None}
 BUTTON = f'action="/certificates/{NUMBER}/renew"'
 DAY = "lived_here_since"
 
@@ -31,6 +30,13 @@ def test_certificates_need_a_sign_in_and_are_cards_that_lead_to_their_code() -> 
     assert f'href="/certificates/{NUMBER}"' in page
     assert 'href="/cases/OH-1/result"' in page
     assert page.count(BUTTON) == 1, "there is no button before the certificate can be renewed"
+
+
+def test_a_licence_that_cannot_be_renewed_yet_says_so_beside_the_service() -> None:
+    renewal = {"code": "renew", "name": NAME, "effect": "renews", "situation": None, "is_online": True}
+    _, gateway = signed_in({"cases.get_certificate": CERTIFICATE | {"may_renew": False, "services": [renewal]}})
+    page = gateway.get(f"/certificates/{NUMBER}", headers=EN).text
+    assert "You can apply to renew it from 25 October 2027" in page.replace("\xa0", " ")
 
 
 @pytest.mark.parametrize(
@@ -53,7 +59,7 @@ def test_a_licence_names_its_deadline_until_its_renewal_is_pending(state, words,
 
 
 def test_result_waiting_at_a_hall_shows_the_halls_contact_details() -> None:
-    waiting = {"case": "202611240000000017", "name": NAME, "item_name": NAME, "halls": [HALL]}
+    waiting = {"case": "202611240000000017", "name": NAME, "item_name": NAME, "place": PLACE}
     _, gateway = signed_in(certificates(to_fetch=[waiting]))
     page = gateway.get("/certificates", headers=EN).text
     assert "1 Main Street" in page
