@@ -13,6 +13,7 @@ from chassis.db import job_scheduler
 from services.identity.people.staff import new_staff
 from tests.conftest import PORT, STATE
 from tests.harness.checkout import get_commit
+from tests.journeys.account_recovery import LockedOut
 from tests.journeys.browser import Browser, translate
 from tests.journeys.care_homes import check_care_home
 from tests.journeys.city import DEPARTMENT, PASSWORD, SETTINGS, City, found_city
@@ -21,17 +22,22 @@ from tests.journeys.erasure import check_erasure
 from tests.journeys.granted_cases import check_granted_cases
 from tests.journeys.known_failures import list_expected, list_fixed, list_unknown
 from tests.journeys.leader_report import check_report
+from tests.journeys.mandates import MandateStory, get_licence_back
 from tests.journeys.model import Journey, Person
+from tests.journeys.objections import DisputedRecord
 from tests.journeys.personal_data import Audit
 from tests.journeys.records import connect_register
 from tests.journeys.second_site import CLIENT_PAGE, add_library
 from tests.journeys.story import travel
 from tests.journeys.subscribers import TEST_EVENT, Subscribers
 from tests.journeys.traces import UNTRACED, leave_traces
+from tests.journeys.travelling_cards import TravellingCards
+from tests.journeys.wechat_follower import WechatFollower, list_settings, open_wechat_login
 from tests.support.checks.personal_data import HOW_TO, OWNED
 from tests.support.checks.plain_answers import connect, list_undeclared_answers
 from tests.support.checks.stored_texts import count_plain_texts
 from tests.support.e2e.library import wait_for_sign_out
+from tests.support.fakes.wechat import Account
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
 
@@ -69,13 +75,19 @@ def list_long_journeys(config: pytest.Config) -> list[Combination]:
 
 
 @pytest.fixture(scope="module")
-def platform(worker):
+def wechat():
+    with closing(Account()) as account:
+        yield account
+
+
+@pytest.fixture(scope="module")
+def platform(worker, wechat):
     with pytest.MonkeyPatch.context() as settings:
-        for name, value in SETTINGS.items():
+        for name, value in (SETTINGS | list_settings(wechat)).items():
             settings.setenv(name, value)
         with fresh(STATE / f"test-journeys-{worker}", PORT + 30 + 4 * worker, poll_scale=0.2, demo=False) as platform:
-            settings.undo()
             platform.up()
+            settings.undo()
             yield platform
 
 
@@ -84,6 +96,7 @@ def city(platform, tmp_path_factory):
     folder = tmp_path_factory.mktemp("journeys")
     found_city(platform, folder)
     with closing(City(platform, folder)) as city:
+        open_wechat_login(city)
         yield city
 
 
@@ -228,6 +241,49 @@ def test_an_officer_downloads_the_granted_cases_of_all_journeys(city, subscriber
 def test_two_officers_erase_the_files_and_texts_of_a_journey(city, subscribers):
     (journey,) = travel(city, [Combination.parse("person-web-written-question-nothing")], subscribers)
     check_erasure(journey)
+
+
+@pytest.fixture(scope="module")
+def cards(city):
+    return TravellingCards(city)
+
+
+def test_a_card_from_another_county_is_collected_when_it_has_arrived(cards):
+    cards.collect_at_hall()
+
+
+def test_a_card_that_comes_by_post_calls_nobody_to_a_hall(cards):
+    cards.get_by_post()
+
+
+def test_an_applicant_objects_to_a_record_and_gets_an_answer_and_a_decision(city):
+    DisputedRecord(city).travel()
+
+
+def test_a_daughter_acts_for_her_mother_from_the_offer_to_its_end(city):
+    story = MandateStory(city)
+    story.offer_to_a_number()
+    story.offer_to_an_account()
+    story.apply()
+    story.open_another_service()
+    story.correct()
+    story.end()
+
+
+def test_a_clerk_gives_a_licence_to_its_holders_new_account(city):
+    get_licence_back(city)
+
+
+def test_a_follower_signs_in_with_wechat_and_is_told_there(city, wechat):
+    WechatFollower(city, wechat).travel()
+
+
+def test_a_case_goes_on_after_its_only_phone_is_lost(city):
+    LockedOut(city, "app").recover_at_counter()
+
+
+def test_a_case_goes_on_after_the_wait_of_a_recovery(city):
+    LockedOut(city, "web").recover_after_waiting()
 
 
 def test_a_resident_rates_a_care_home_that_an_officer_has_imported(city):

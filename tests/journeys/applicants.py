@@ -31,8 +31,9 @@ class Applicant(Value):
         return None if combination.channel.name in self.channels else self.why_only
 
 
-def _register(journey: Journey, *, is_verified: bool = True) -> Person:
+def _register(journey: Journey, *, is_verified: bool = True, has_email: bool = True) -> Person:
     person = Person.new(is_verified=is_verified)
+    person.has_email = has_email
     journey.city.register(person, level=3 if journey.combination.service.is_listed else journey.level)
     return person
 
@@ -75,19 +76,22 @@ class Parent(Citizen):
 
 
 class Unverified(Applicant):
-    """Somebody who has registered with a phone, and whose identity nobody has checked."""
+    """Somebody who has registered with only a phone, and whose identity nobody has checked."""
 
     name = "unverified"
     channels = ("web", "app", "api", "kiosk")
     why_only = "clerks and partners verify whom they serve"
 
     def arrive(self, journey: Journey) -> list[Agent]:
-        person = _register(journey, is_verified=False)
+        person = _register(journey, is_verified=False, has_email=False)
         return [Agent(person, person)]
 
 
 class Offline(Applicant):
-    """A person who cannot sign in. A clerk or the partner opens their account."""
+    """A person who cannot sign in. A clerk or the partner opens their account.
+
+    Who comes to the counter has no mobile phone, and so only the receipt.
+    """
 
     name = "offline"
     channels = ("counter", "partner")
@@ -96,13 +100,15 @@ class Offline(Applicant):
 
     def arrive(self, journey: Journey) -> list[Agent]:
         person = Person.new()
+        person.has_email = False
         if journey.combination.channel.name == "counter":
+            person.has_mobile = False
             journey.city.register_at_counter(person)
         return [Agent(person, person)]
 
 
 class Family(Applicant):
-    """A relative with a mandate for this service."""
+    """A relative with a mandate for this service. Whoever has given it has only a phone."""
 
     name = "family"
     channels = ("web", "api")
@@ -110,7 +116,7 @@ class Family(Applicant):
     has_agent = True
 
     def arrive(self, journey: Journey) -> list[Agent]:
-        principal = _register(journey)
+        principal = _register(journey, has_email=False)
         relative = _register(journey)
         until = datetime.now(UTC).date() + timedelta(days=30)
         offer = {"agent": relative.id_number, "item": journey.item.code, "until": str(until)}

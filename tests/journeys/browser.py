@@ -31,6 +31,7 @@ class Form:
 
     action: str = ""
     method: str = "get"
+    is_in_main: bool = False
     values: dict[str, list[str]] = field(default_factory=dict)
     fields: dict[str, list[str]] = field(default_factory=dict)
     uploads: list[str] = field(default_factory=list)
@@ -74,6 +75,7 @@ class _Parser(HTMLParser):
             form = self.forms.setdefault(self._form, Form())
             form.action = urljoin(self._url, attributes.get("action", ""))
             form.method = attributes.get("method", "get")
+            form.is_in_main = self._is_in_main
         elif tag == "fieldset" and (self._disabled or "disabled" in attributes):
             self._disabled += 1
         elif tag == "option" and self._control:
@@ -152,11 +154,18 @@ class Page:
         return self._parsed.links
 
     @property
+    def targets(self) -> list[str]:
+        """The URLs to which its links and its forms lead."""
+        return [*self.links, *(form.action for form in self.forms)]
+
+    @property
     def forms(self) -> list[Form]:
         return [form for form in self._parsed.forms.values() if form.method == "post"]
 
     def find_form(self, path_end: str) -> Form | None:
-        return next((form for form in self.forms if form.path.endswith(path_end)), None)
+        """The header's buttons for languages may post to the same URL, so the main content comes first."""
+        forms = sorted(self.forms, key=lambda form: not form.is_in_main)
+        return next((form for form in forms if form.path.endswith(path_end)), None)
 
     def form(self, path_end: str) -> Form:
         found = self.find_form(path_end)
@@ -179,6 +188,8 @@ class Site:
     def __init__(self, base: str) -> None:
         self.base = base
         self.unclean: list[str] = []
+        self.writes = 0
+        """How many requests may have changed something."""
         # An idle connection is dropped long before the server closes it, so no request meets a closing one.
         self._transport = httpx2.HTTPTransport(limits=httpx2.Limits(keepalive_expiry=1))
 
@@ -196,6 +207,8 @@ class Site:
         self._transport.close()
 
     def _inspect(self, response: httpx2.Response) -> None:
+        if response.request.method != "GET":
+            self.writes += 1
         if response.is_server_error:
             self.unclean.append(f"{response.status_code} from {response.request.url.path}")
         # The national list of regions has the demo's city, too, beside its neighbour 达州.

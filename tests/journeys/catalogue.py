@@ -25,6 +25,7 @@ VISIT_PLACE = "市民之家三楼"
 INSPECTION = "inspect"
 INSPECTED_PREMISES = "梧桐巷5号"
 OTHER_PREMISES = "建设路99号"
+DEPENDENT_PART = "排水许可"
 STALL = "夜市东口"
 
 
@@ -85,7 +86,7 @@ class Service(Value):
         """Return what is typed wherever the platform has filled in nothing."""
         person = agent.person if agent.company else agent.principal
         company = journey.company or (journey.stated and journey.stated.company)
-        answers = {"full_name": person.name, "id_number": person.id_number, "telephone": person.phone}
+        answers = {"full_name": person.name, "id_number": person.id_number, "telephone": person.telephone}
         answers["post_to"] = journey.company.address if journey.company else person.street
         if company:
             answers |= {"company_name": company.name, "credit_code": company.code}
@@ -405,7 +406,7 @@ class Bundle(Service):
 
     def write(self, city: City, code: str, edition: int) -> None:
         sign = _sign_permit(f"{code}-sign", 1)
-        drain = _permit(f"{code}-drain", "排水许可", edition, {"outlet": "排水口位置"})
+        drain = _permit(f"{code}-drain", DEPENDENT_PART, edition, {"outlet": "排水口位置"})
         parts = [{"item": sign["code"]}, {"item": drain["code"], "needs": [sign["code"]]}]
         _publish_sources(city, sign, drain, _source(code, "开店一件事", parts=parts))
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from tests.journeys.channels import WEB
 from tests.journeys.city import DEPARTMENT, PASSWORD, REGION
-from tests.journeys.model import Agent, Company, Journey, Person
+from tests.journeys.model import OFFICE, Agent, Company, Journey, Person
 from tests.journeys.value import Value
 from tests.support.factories.city_workbooks import workbook
 from tests.support.servers.processes import wait_until
@@ -84,6 +84,7 @@ class Merged(Change):
     def happen(self, journey: Journey) -> None:
         person = journey.filer.person
         person.is_verified = False
+        person.has_email = person.has_mobile = True
         journey.city.register(person)
         journey.city.check_phone_code(person)
         card = {"username": person.username, "id_number": person.id_number, "name": person.name}
@@ -164,6 +165,7 @@ class DepartmentMerged(Change):
         city.run("city", "import", str(file), "--yes")
         journey.officer = Person.new(role="officer")
         city.register(journey.officer, department=code)
+        journey.office = f"{code}局"
         city.run("city", "move", code, *journey.item.parts, "--to", code, "--yes")
         wait_until("the service has moved", lambda: city.staff_api.read(f"/items/{code}")["department"] == code)
 
@@ -178,6 +180,7 @@ class DepartmentMerged(Change):
         listed = [case["number"] for case in successor.read("/cases", q=journey.number)["items"]]
         journey.record("access.successor", listed == [journey.number], listed)
         journey.officer = None
+        journey.office = OFFICE
 
 
 CHANGES = (

@@ -11,7 +11,9 @@ from chassis.domain.working_days import day_of
 from tests.journeys.browser import Api, Browser, DeadEnd, Form, Page, Upload, translate
 from tests.journeys.catalogue import ABSENCE, ID_CARD
 from tests.journeys.city import HALL
+from tests.journeys.duties import describe_duty
 from tests.journeys.model import Agent, Journey, Person
+from tests.journeys.possible import Attempt, Entry, check_attempt, follow_link, reach_form
 from tests.journeys.value import Value
 from tests.support.factories.sample_files import picture
 from tests.support.servers.processes import wait_until
@@ -20,6 +22,7 @@ if TYPE_CHECKING:
     from tests.journeys.dimensions import Combination
 
 _JPEG = picture("JPEG", (300, 400))
+_WRONG_FILE = ("说明.txt", "这不是照片。".encode())
 _MAX_PAGES = 30
 _FILED = re.compile(r"/(?:cases|joint|sent)/([^/]+)")
 _APPLICATION = re.compile(
@@ -49,6 +52,15 @@ def _find_filled_lists(form: Form) -> set[str]:
 def _tick_statements(form: Form) -> dict[str, list[str]]:
     """People tick whatever statement a page shows them, and so would a clerk."""
     return {"_confirm": form.fields.get("_confirm", [])}
+
+
+def _choose_mistake(entry: Entry) -> Entry | None:
+    """People choose a file that is no picture, or leave an answer empty. A kiosk's form for documents has no field."""
+    if entry.files:
+        return Entry(files=dict.fromkeys(entry.files, _WRONG_FILE))
+    if entry.typed:
+        return Entry({next(iter(entry.typed)): ""})
+    return None
 
 
 def _choose_button(journey: Journey, page: Page, form: Form) -> tuple[str, dict[str, str]]:
@@ -195,12 +207,20 @@ class Pages(Channel):
         url, pressed = _choose_button(application.journey, page, form)
         return browser.post(url, form.values | typed | _tick_statements(form) | pressed, files)
 
-    def correct(self, journey: Journey, agent: Agent, changes: Mapping[str, str], document: str = "") -> None:
+    def open_start(self, journey: Journey, agent: Agent) -> tuple[Browser, Page]:
+        """Return where the agent begins when staff wait for them."""
         browser = self.browser(journey, agent)
-        page = browser.open(f"{self.base}/cases/{journey.number}/correct")
+        return browser, browser.open(self.base + self.home)
+
+    def correct(self, journey: Journey, agent: Agent, changes: Mapping[str, str], document: str = "") -> None:
+        browser, start = self.open_start(journey, agent)
+        page = reach_form(browser, start, journey.number, "/correct")
         files = self.attach(browser, page, document, _scan(agent, document)) if document else {}
-        form = page.form("/correct")
-        browser.submit(form, {**changes, **_tick_statements(form)}, files).require_ok()
+        self.send_correction(journey, browser, page, Entry(changes, files))
+
+    def send_correction(self, journey: Journey, browser: Browser, page: Page, correction: Entry) -> None:
+        entry = Entry({**correction.typed, **_tick_statements(page.form("/correct"))}, correction.files)
+        journey.record_all(check_attempt(browser, page, Attempt("/correct", entry, _choose_mistake(correction))))
 
     def attach(self, browser: Browser, page: Page, document: str, upload: Upload) -> dict[str, Upload]:
         """Return the files that are sent with the form."""
@@ -208,9 +228,10 @@ class Pages(Channel):
         return {f"_file.{document}": upload}
 
     def answer(self, journey: Journey, agent: Agent) -> None:
-        browser = self.browser(journey, agent)
-        form = browser.open(f"{self.base}/cases/{journey.number}").form("/answer")
-        browser.submit(form, {"reply.text": ANSWER}).require_ok()
+        browser, start = self.open_start(journey, agent)
+        page = reach_form(browser, start, journey.number, "/answer")
+        attempt = Attempt("/answer", Entry({"reply.text": ANSWER}), mistake=Entry({"reply.text": ""}))
+        journey.record_all(check_attempt(browser, page, attempt))
 
     def withdraw(self, journey: Journey, agent: Agent) -> None:
         browser = self.browser(journey, agent)
@@ -243,6 +264,12 @@ class Web(Pages):
         grants = "companies" if agent.company else "mandates"
         browser.post(f"{self.base}/account/{grants}/{agent.grant}/act").require_ok()
         return browser
+
+    def open_start(self, journey: Journey, agent: Agent) -> tuple[Browser, Page]:
+        """Somebody who has registered since the request has got no link, and the app opens on its own home page."""
+        if self.base or journey.combination.change.name == "merged":
+            return super().open_start(journey, agent)
+        return follow_link(journey.city, describe_duty(journey, agent))
 
     def renew(self, journey: Journey, agent: Agent) -> str:
         if agent.items:
@@ -277,6 +304,10 @@ class Counter(Pages):
 
     def begin(self, journey: Journey, browser: Browser) -> Page:
         return browser.post(f"{self.base}/items/{journey.item.code}/form")
+
+    def read_receipt_code(self, journey: Journey, agent: Agent) -> str:
+        receipt = self.browser(journey, agent).open(f"{self.base}/cases/{journey.number}/receipt")
+        return read_progress_code(receipt)
 
 
 class Kiosk(Pages):
@@ -314,8 +345,24 @@ class Kiosk(Pages):
         browser.phone().post(f"/bring/papers/{document}", {"ticket": ticket}, {"file": upload}).require_ok()
         return {}
 
+    def send_correction(self, journey: Journey, browser: Browser, page: Page, correction: Entry) -> None:
+        """Each answer is changed on a page of its own."""
+        for name, answer in correction.typed.items():
+            form = page.form("/correct")
+            url = next((url for button, value, url in form.buttons if (button, value) == ("_change", name)), None)
+            if url is None:
+                raise DeadEnd(f"{name} cannot be changed: {page}")
+            question = browser.post(url, form.values | {"_change": name}).require_ok()
+            asking = next(offered for offered in question.forms if name in offered.fields)
+            page = browser.submit(asking, {name: answer}).require_ok()
+        super().send_correction(journey, browser, page, Entry())
+
     def book(self, journey: Journey, agent: Agent) -> str:
         return WEB.book(journey, agent)
+
+
+def read_progress_code(page: Page) -> str:
+    return _search(r">([a-z0-9]{5}-[a-z0-9]{5})<", page)[1]
 
 
 def _search(pattern: str, page: Page) -> re.Match[str]:

@@ -19,7 +19,7 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from chassis.domain.working_days import day_of, end_of
 from cli.demo.oidc_client import ACCESS_TOKEN, TOKEN_EXCHANGE, authorize
-from cli.local.fakes import evidence_registries
+from cli.local.fakes import evidence_registries, sms_provider
 from cli.local.platform import Platform
 from onehall.contracts.actors import LEADER, Actor
 from services.cases.catalogue.links import store as link_store
@@ -39,7 +39,7 @@ from services.identity.delegation.companies.domain import Licence
 from services.identity.people.persons import company_registry_checks
 from services.identity.people.persons.registry_client import Outcome
 from tests.journeys.browser import Api, Browser, DeadEnd, Site
-from tests.journeys.model import Agent, Company, Person
+from tests.journeys.model import OFFICE, OTHER_OFFICE, Agent, Company, Person
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.city_workbooks import SHEETS, workbook
 from tests.support.servers.command_line import run_command
@@ -49,6 +49,7 @@ T = TypeVar("T")
 
 REGION = "330102"
 DEPARTMENT = "market-regulation"
+OTHER_DEPARTMENT = "urban-management"
 HALL = "linjiang"
 TOWNSHIP = "330102001"
 NEIGHBOUR_HALL = "xihe"
@@ -63,23 +64,22 @@ SESSION_SECONDS = 120
 LINKED_MATERIALS = {"申请企业营业执照副本": "company-licence", "申请人社会保障卡": "social-security-card"}
 """A company's account replaces the first, and the province's library has the second."""
 
-SETTINGS = {"ONEHALL_EVIDENCE_SECRETS": evidence_registries.SECRETS, "ONEHALL_NIGHT_HOURS": "never"}
-"""The platform's settings. No message waits for the morning, so the journeys are the same at every hour."""
+SETTINGS = {
+    "ONEHALL_EVIDENCE_SECRETS": evidence_registries.SECRETS,
+    "ONEHALL_NIGHT_HOURS": "never",
+    sms_provider.PAUSE_VARIABLE: "0",
+}
+"""The platform's settings. No message waits for the morning, so the journeys are the same at every hour. A person gets
+the text messages of several days within seconds, so the provider makes no pause between them."""
 
-# The provider takes one text message for a number in 30 seconds, and a case's later ones queue behind a deferred one.
-_UNSENT = """
-    SELECT count(*) FROM deliveries AS d WHERE status = 'pending' AND next_attempt_at <= now() AND halls IS NULL
-        AND NOT EXISTS (
-            SELECT FROM deliveries WHERE (number, recipient, channel) = (d.number, d.recipient, d.channel)
-                AND channel = 'sms' AND status = 'pending' AND starts_with(last_error, 'deferred')
-        )
-"""
+_UNSENT = "SELECT count(*) FROM deliveries WHERE status = 'pending' AND next_attempt_at <= now() AND halls IS NULL"
 
 
 def found_city(platform: Platform, folder: Path) -> None:
     """Set up the empty platform as its first operator does."""
     with closing(City(platform, folder)) as city:
-        offices = [["部门名称", "所在区划", "部门代码"], ["市场监督管理局", "临江区", DEPARTMENT]]
+        offices = [["部门名称", "所在区划", "部门代码"], [OFFICE, "临江区", DEPARTMENT]]
+        offices.append([OTHER_OFFICE, "临江区", OTHER_DEPARTMENT])
         halls = [["大厅名称", "所在区划", "大厅代码"], ["临江区政务服务中心", "临江区", HALL]]
         halls.append(["西河镇便民服务中心", "西河镇", NEIGHBOUR_HALL])
         regions = [*SHEETS["区划"], ["东山镇", TOWNSHIP], ["西河镇", "330102002"]]
@@ -161,11 +161,12 @@ class City:
     def register(
         self, person: Person, department: str = DEPARTMENT, hall: str | None = HALL, level: int = CHECKED
     ) -> None:
-        """Open an account with which the person signs in. Its phone number and email address are confirmed."""
+        """Open an account with which the person signs in. The addresses that they have are confirmed."""
 
         def confirm(tx: Transaction, subject: str) -> None:
             id_number = person.id_number if person.is_verified else None
-            confirmed = Particulars(id_number=id_number, phone=f"+86{person.phone}", email=person.email)
+            phone = f"+86{person.phone}" if person.has_mobile else None
+            confirmed = Particulars(id_number=id_number, phone=phone, email=person.email if person.has_email else None)
             identifiers.save(tx.session, tx.keys.vault, subject, confirmed, confirmed_at=tx.now)
             if person.is_verified:
                 identifiers.raise_level(tx.session, subject, level, REGISTRY, None, tx.now)
@@ -184,6 +185,7 @@ class City:
         person.can_sign_in = True
 
     def register_at_counter(self, person: Person) -> None:
+        person.has_email = False
         self.counter_api.send("/presence/accounts", {"id_number": person.id_number, "name": person.name})
 
     def check_phone_code(self, person: Person) -> None:
@@ -243,13 +245,17 @@ class City:
         kind = "membership" if agent.company else "mandate"
         return self._exchange("business", kind, agent.grant, self.own_api(agent.person))
 
-    def api_at_counter(self, person: Person) -> Api:
-        proof = self.counter_api.send("/presence", {"id_number": person.id_number})["presence_token"]
-        return Api(self.site, self._exchange("counter", "presence", proof, self.counter_api))
+    def api_at_counter(self, person: Person, clerk: Person | None = None) -> Api:
+        counter = self.counter_api_of(clerk or self.clerk)
+        proof = counter.send("/presence", {"id_number": person.id_number})["presence_token"]
+        return Api(self.site, self._exchange("counter", "presence", proof, counter))
 
     @property
     def counter_api(self) -> Api:
-        return self._remember_token("counter", lambda: self._sign_in(self.clerk, "counter"))
+        return self.counter_api_of(self.clerk)
+
+    def counter_api_of(self, clerk: Person) -> Api:
+        return self._remember_token(("counter", clerk), lambda: self._sign_in(clerk, "counter"))
 
     @property
     def partner_api(self) -> Api:
@@ -266,6 +272,18 @@ class City:
             browser.open("/login/start?next=/department/letters")
             self._desks.add(self.officer)
         return browser
+
+    @cached_property
+    def other_officer(self) -> Person:
+        officer = Person.new(role="officer")
+        self.register(officer, department=OTHER_DEPARTMENT)
+        return officer
+
+    @cached_property
+    def supervisor(self) -> Person:
+        supervisor = Person.new(role="officer supervisor")
+        self.register(supervisor)
+        return supervisor
 
     @cached_property
     def editor(self) -> Browser:

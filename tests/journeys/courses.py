@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 from tests.journeys.browser import DeadEnd, Page, translate
 from tests.journeys.catalogue import INSPECTED_PREMISES, INSPECTION, OTHER_PREMISES, VISIT_PLACE, Item
 from tests.journeys.channels import file_copy
-from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey, Person
+from tests.journeys.city import OTHER_DEPARTMENT, REGION
+from tests.journeys.model import CORRECTION, OTHER_OFFICE, QUESTION, Agent, Journey, Outcome, Person
 from tests.journeys.offer_lists import AMOUNT
 from tests.journeys.paper_form import find_question
 from tests.journeys.second_attempt import apply_again
@@ -31,6 +32,8 @@ class Course(Value):
 
     def act(self, journey: Journey) -> None:
         journey.city.staff_api.act(journey.number, "accept")
+        if journey.combination.service.needs_visit:
+            journey.news = "reminder.step-due"
 
     def respond(self, journey: Journey, agent: Agent) -> None:
         """Do what the applicant's side has to do. By default there is nothing."""
@@ -63,7 +66,7 @@ class Course(Value):
             parts = staff.read(f"/joint-cases/{journey.joint}")["parts"]
             journey.later_parts = [part["number"] for part in parts[1:]]
         for number in journey.later_parts:
-            staff.act(number, "accept_and_approve")
+            journey.find_staff(number).act(number, "accept_and_approve")
         journey.is_approved = True
         journey.news = journey.combination.service.good_news
 
@@ -209,9 +212,7 @@ class Approve(Course):
     tasks = ("fetch",)
 
     def act(self, journey: Journey) -> None:
-        if journey.combination.is_approved_at_once:
-            journey.is_approved = True
-        else:
+        if not journey.is_approved:
             super().act(journey)
 
     def decide(self, journey: Journey) -> None:
@@ -260,6 +261,7 @@ class Refuse(Course):
 
     def decide(self, journey: Journey) -> None:
         journey.city.staff_api.act(journey.number, "refuse", note="不符合条件。")
+        journey.ending = Outcome.REFUSED
         journey.news = "case.refused"
 
     def follow_up(self, journey: Journey) -> None:
@@ -391,6 +393,7 @@ class Withdraw(Course):
     def respond(self, journey: Journey, agent: Agent) -> None:
         journey.combination.channel.withdraw(journey, agent)
         _require_status(journey, "withdrawn")
+        journey.ending = Outcome.WITHDRAWN
 
     def decide(self, journey: Journey) -> None:
         """Nothing is left to decide."""
@@ -416,6 +419,7 @@ class ChangeLicence(Course):
     name = "change"
     effect = "replaces"
     line = ("superseded", "valid")
+    ending = Outcome.REPLACED
 
     def follow_up(self, journey: Journey) -> None:
         # A grant for the issuing service alone does not cover the others.
@@ -429,6 +433,7 @@ class ChangeLicence(Course):
         finally:
             journey.item = issuer
         journey.city.staff_api.act(journey.line[-1], "accept_and_approve")
+        journey.ending = self.ending
 
     def why_not(self, combination: Combination) -> str | None:
         return None if self.effect in combination.service.family else "the service issues no licence with a family"
@@ -438,6 +443,37 @@ class CancelLicence(ChangeLicence):
     name = "cancel"
     effect = "ends"
     line = ("revoked",)
+    ending = Outcome.CANCELLED
+
+
+class Transfer(Course):
+    """The case has reached the wrong office. Another one gets it, and decides."""
+
+    name = "transfer"
+
+    def act(self, journey: Journey) -> None:
+        city = journey.city
+        city.staff_api.act(journey.number, "transfer", to=OTHER_DEPARTMENT, region=REGION, note="不归本局管。")
+        journey.officer = city.other_officer
+        journey.office = OTHER_OFFICE
+        journey.is_transferred = True
+
+    def why_not(self, combination: Combination) -> str | None:
+        return "the case has left the department that is merged" if combination.change.name == "reorganised" else None
+
+
+class Revoke(Course):
+    """After the approval, a supervisor finds that the application was false."""
+
+    name = "revoke"
+
+    def follow_up(self, journey: Journey) -> None:
+        api = journey.city.own_api(journey.city.supervisor)
+        path = f"/cases/{journey.number}"
+        revocation = {"reason": "false-statement", "note": "申请材料不属实。"}
+        api.send(f"{path}/result/revocation", revocation, headers={"If-Match": api.get(path).headers["ETag"]})
+        journey.ending = Outcome.REVOKED
+        journey.news = "case.result-revoked"
 
 
 class Book(Course):
@@ -474,5 +510,7 @@ COURSES = (
     Renew(),
     ChangeLicence(),
     CancelLicence(),
+    Transfer(),
+    Revoke(),
     Book(),
 )

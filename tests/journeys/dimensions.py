@@ -106,6 +106,10 @@ PINNED = (
     "person-web-written-change-nothing",
     "person-web-lacking-approve-nothing",
     "person-kiosk-written-cancel-nothing",
+    "family-web-enquiry-correct-nothing",
+    "offline-counter-written-revoke-nothing",
+    "outsider-web-template-transfer-nothing",
+    "unverified-web-bundle-refuse-nothing",
 )
 """Journeys that have found a bug which takes three or more values, and automatic approvals and corrected forms, which
 take as many. The last ones have rare values that CI would miss. A new value reshuffles only the others."""

@@ -79,8 +79,8 @@ def only_own_verified_documents_are_spared(journey: Journey) -> None:
 
 @after("follow-up")
 def the_case_file_is_valid_and_true(journey: Journey) -> None:
-    staff = journey.city.staff_api
     for number in dict.fromkeys((*journey.numbers, *journey.line)):
+        staff = journey.find_staff(number)
         case = staff.read(f"/cases/{number}")
         if case["status"] not in ENDED:
             continue
@@ -151,9 +151,9 @@ def results_name_the_applicant(journey: Journey) -> None:
     decided_in = "act" if journey.combination.is_approved_at_once else "decide"
     if not journey.is_approved or journey.step != decided_in:
         return
-    staff = journey.city.staff_api
     name = (journey.child or journey.applicant).name
     for number in journey.numbers:
+        staff = journey.find_staff(number)
         result = staff.read(f"/cases/{number}/result/details")
         verified = str(staff.read(f"/verify/{result['code']}"))
         if journey.company:
@@ -333,7 +333,7 @@ def the_leaver_is_out(journey: Journey) -> None:
     journey.record("access.leaver-messages", not events & later, events)
 
 
-# 5. Reached: a request or a decision ends in a message on which its reader can act, or in a call task.
+# 5. Reached: what `told.py` does not check of messages.
 
 
 def _inbox(journey: Journey, agent: Agent) -> list[dict[str, Any]]:
@@ -342,54 +342,19 @@ def _inbox(journey: Journey, agent: Agent) -> list[dict[str, Any]]:
 
 
 @after("act", "decide", is_eventual=True)
-def the_news_reaches_somebody(journey: Journey) -> None:
-    if not journey.news:
-        return
+def the_news_names_the_company(journey: Journey) -> None:
     for agent in journey.entitled:
-        if not agent.person.can_sign_in:
-            _check_offline_reader(journey)
-        # A mandate brings no messages: they go to the principal.
-        elif agent.company or not agent.grant:
-            _check_inbox(journey, agent)
+        if journey.news and agent.company and agent.person.can_sign_in:
+            entries = [entry for entry in _inbox(journey, agent) if entry["event"] == journey.news]
+            journey.record("reached.names-company", agent.company.name in str(entries), entries)
 
 
-def _check_inbox(journey: Journey, agent: Agent) -> None:
-    entry = next((entry for entry in _inbox(journey, agent) if entry["event"] == journey.news), None)
-    journey.record("reached.inbox", entry, f"{agent.person.username} has no {journey.news}")
-    if entry is None:
-        return
-    if agent.company:
-        text = entry["subject"]["zh-Hans"] + entry["body"]["zh-Hans"]
-        journey.record("reached.names-company", agent.company.name in text, text)
-    browser = _own_browser(journey, agent).copy()
-    page = browser.get(entry["page"] or f"/cases/{entry['number']}")
-    presses = [form for form in page.forms if form.path.endswith("/act")]
-    if len(presses) == 1:
-        page = browser.submit(presses[0])
-    journey.record("reached.link", page.status == 200 and entry["number"] in page.path, page)
-
-
-def _is_on_its_way(delivery: dict[str, Any], of_case: list[dict[str, Any]]) -> bool:
-    """A text message may wait for the provider's rate limit for its number."""
-    if delivery["channel"] == "letter":
-        return delivery["reason"] == "printing"
-    if delivery["channel"] != "sms":
-        return False
-    if delivery["status"] == "waiting":
-        return any(other["channel"] == "sms" and (other["reason"] or "").startswith("deferred") for other in of_case)
-    return delivery["status"] in ("sent", "delivered")
-
-
-def _check_offline_reader(journey: Journey) -> None:
+@after("act", is_eventual=True)
+def a_question_is_asked_by_phone(journey: Journey) -> None:
     """No message has the text of a question, so somebody who cannot sign in has to be called."""
-    deliveries = journey.city.staff_api.read("/deliveries", case=journey.number)["items"]
-    is_sent = any(_is_on_its_way(delivery, deliveries) for delivery in deliveries if delivery["event"] == journey.news)
-    has_call = journey.city.desk.open(f"/cases/{journey.number}").find_form("/call") is not None
-    if journey.pending == QUESTION:
-        journey.record("reached.call", has_call, "nobody is asked to call")
-    else:
-        check = "reached.request" if journey.pending else "reached.decision"
-        journey.record(check, is_sent or has_call, deliveries)
+    if journey.pending == QUESTION and not journey.filer.person.can_sign_in:
+        page = journey.city.desk.open(f"/cases/{journey.number}")
+        journey.record("reached.call", page.find_form("/call"), "nobody is asked to call")
 
 
 @after("act", is_eventual=True)

@@ -6,22 +6,29 @@ It imports no rule of the product. Every name, number, address and file is uniqu
 from __future__ import annotations
 
 import itertools
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import date, timedelta
+from enum import Enum
 from typing import TYPE_CHECKING
 
 from tests.support.factories.companies import new_credit_code
 from tests.support.factories.id_numbers import new_id_number
 
 if TYPE_CHECKING:
-    from tests.journeys.browser import Browser
+    from tests.journeys.browser import Api, Browser
     from tests.journeys.catalogue import Item
     from tests.journeys.city import City
     from tests.journeys.dimensions import Combination
+    from tests.journeys.findings import Finding
+    from tests.journeys.messages import Message
 
 CORRECTION = "correct"
 QUESTION = "question"
 """The kinds of task that a journey brings about, as the product names them."""
+
+OFFICE = "市场监督管理局"
+OTHER_OFFICE = "城市管理局"
 
 _SERIALS = itertools.count(1_000)
 _SYLLABLES = "嘉明慧婷宇轩泽雅琳浩博睿欣怡晨曦峻熙瑾瑜"
@@ -29,6 +36,25 @@ _SYLLABLES = "嘉明慧婷宇轩泽雅琳浩博睿欣怡晨曦峻熙瑾瑜"
 
 def _unique_word(serial: int) -> str:
     return "".join(_SYLLABLES[serial // len(_SYLLABLES) ** place % len(_SYLLABLES)] for place in range(3))
+
+
+class Outcome(Enum):
+    OPEN = "open"
+    APPROVED = "approved"
+    REFUSED = "refused"
+    WITHDRAWN = "withdrawn"
+    REVOKED = "revoked"
+    CANCELLED = "cancelled"
+    REPLACED = "replaced"
+
+
+class Paper(Enum):
+    """Where a card is."""
+
+    AT_OFFICE = "at the deciding office"
+    UNDER_WAY = "on its way to the hall"
+    AT_HALL = "at the hall"
+    HANDED_OVER = "handed over"
 
 
 @dataclass(eq=False)
@@ -42,9 +68,13 @@ class Person:
     street: str
     role: str = ""
     is_verified: bool = True
+    has_email: bool = True
+    has_mobile: bool = True
     can_sign_in: bool = False
     is_closed: bool = False
     subjects: list[str] = field(default_factory=list)
+    read_chat: Callable[[], list[Message]] | None = None
+    """Returns their messages in WeChat, if they have asked for them. They then read no others."""
 
     @classmethod
     def new(cls, username: str = "", role: str = "", *, is_verified: bool = True) -> Person:
@@ -58,6 +88,11 @@ class Person:
     @property
     def email(self) -> str:
         return f"{self.username}@example.org"
+
+    @property
+    def telephone(self) -> str:
+        """The number that they give in a form. A landline gets no text messages."""
+        return self.phone if self.has_mobile else f"0571-8{self.phone[-7:]}"
 
     @property
     def scan(self) -> str:
@@ -151,8 +186,22 @@ class Journey:
     """The kind of task that waits for the applicant."""
     news: str = ""
     """The event of the current step that has to reach the applicant."""
+    last_news: str = ""
+    news_since: float = 0
+    """The time at which the step with the last news has begun."""
     is_approved: bool = False
+    ending: Outcome | None = None
+    """How the case has ended, unless that is an approval which still holds."""
+    office: str = OFFICE
+    """The name of the office that has the case."""
+    is_transferred: bool = False
+    receipt_code: str = ""
+    """The progress code on the receipt from the counter."""
+    rating: str = ""
+    """What the applicant has written in their rating."""
 
+    has_moved: bool = False
+    """Whether anybody has done anything in the current step."""
     step: str = ""
     is_stuck: bool = False
     checked: set[str] = field(default_factory=set)
@@ -170,6 +219,18 @@ class Journey:
     @property
     def numbers(self) -> list[str]:
         return [self.number, *self.later_parts]
+
+    @property
+    def outcome(self) -> Outcome:
+        if self.ending:
+            return self.ending
+        return Outcome.APPROVED if self.is_approved else Outcome.OPEN
+
+    def find_staff(self, number: str) -> Api:
+        """Return the client of the officer who has this case. Only the first case is ever transferred."""
+        if self.is_transferred and number != self.number:
+            return self.city.own_api(self.city.usual_officer)
+        return self.city.staff_api
 
     @property
     def responder(self) -> Agent | None:
@@ -191,6 +252,10 @@ class Journey:
 
     def add_form(self, answer: str, agent: Agent) -> None:
         self.forms.append(FilledForm(answer, agent.person if self.combination.is_confirmed_online else None))
+
+    def record_all(self, findings: Iterable[Finding]) -> None:
+        for finding in findings:
+            self.record(*finding)
 
     def record(self, check: str, holds: object, seen: object = "") -> None:
         self.checked.add(check)

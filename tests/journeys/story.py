@@ -7,20 +7,20 @@ import traceback
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
-from tests.journeys import checklist, notices, prints  # noqa: F401 (they register their invariants)
+from tests.journeys import checklist, expectations, notices, prints  # noqa: F401 (they register their invariants)
 from tests.journeys.browser import DeadEnd
 from tests.journeys.catalogue import INSPECTED_PREMISES
+from tests.journeys.channels import COUNTER
 from tests.journeys.city import City
 from tests.journeys.dimensions import Combination
+from tests.journeys.findings import PATIENCE_SECONDS
 from tests.journeys.invariants import INVARIANTS, Invariant, check_what_is_left
 from tests.journeys.known_failures import list_unknown
 from tests.journeys.model import Journey
 from tests.journeys.offer_lists import offer
+from tests.journeys.ratings import rate
 from tests.journeys.subscribers import Subscribers
 from tests.support.servers.processes import wait_until
-
-PATIENCE_SECONDS = 60
-"""How long after a step an eventual invariant may take to hold. The gateway caches a session for 30 seconds."""
 
 _WEBHOOK_ACTIONS = {"act": "pause", "decide": "resume"}
 """What the department does with its webhook before a step."""
@@ -73,6 +73,8 @@ def _watching(journey: Journey) -> Iterator[None]:
 
 
 def _take_step(journey: Journey, take: Callable[[Journey], None]) -> None:
+    began = time.time()
+    writes = journey.city.site.writes
     try:
         take(journey)
     except DeadEnd as dead_end:
@@ -80,6 +82,12 @@ def _take_step(journey: Journey, take: Callable[[Journey], None]) -> None:
         journey.is_stuck = True
     else:
         journey.record(f"next-step.{journey.step}", True)
+    # some changes are made by commands, and not over HTTP
+    is_changed = journey.step == "change" and journey.combination.change.name != "nothing"
+    journey.has_moved = is_changed or journey.city.site.writes > writes
+    if journey.news:
+        journey.last_news = journey.news
+        journey.news_since = began
 
 
 def _check(journey: Journey, invariant: Invariant, deadline: float) -> None:
@@ -127,6 +135,9 @@ def _file(journey: Journey) -> None:
     if journey.item.parts:
         journey.joint = journey.number
         journey.number = staff.read(f"/joint-cases/{journey.joint}")["parts"][0]["number"]
+    journey.is_approved = journey.combination.is_approved_at_once
+    if channel is COUNTER and not journey.company and not journey.joint:
+        journey.receipt_code = COUNTER.read_receipt_code(journey, journey.filer)
     recorded = staff.read(f"/cases/{journey.number}")["channel"]
     journey.record("identity.channel", recorded == channel.recorded_as, recorded)
 
@@ -151,5 +162,6 @@ _STORY: dict[str, Callable[[Journey], None]] = {
     "change": lambda journey: journey.combination.change.happen(journey),
     "respond": _respond,
     "decide": lambda journey: journey.combination.course.decide(journey),
+    "rate": rate,
     "follow-up": lambda journey: journey.combination.course.follow_up(journey),
 }

@@ -56,6 +56,13 @@ def test_a_new_person_connects_once_and_then_signs_in_with_one_press(visitor, pl
     assert visitor.open("/cases") == "/login", "signing out stays signed out"
     assert visitor.follow(BUTTON) == "/cases"
 
+    # WeChat may open the callback twice
+    (callback,) = (str(step.url) for step in visitor.page.history if step.url.path.startswith("/login/from/"))
+    assert visitor.open(callback) == "/cases"
+    with httpx2.Client(headers={"accept": "text/html"}, follow_redirects=True) as other_browser:
+        other_browser.get(callback)
+        assert "onehall_session" not in other_browser.cookies
+
     assert visitor.open(ADDRESS) == "/login"
     assert "You signed in with WeChat" in visitor.page.text
     assert BUTTON not in visitor.page.text

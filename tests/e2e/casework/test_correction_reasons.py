@@ -65,10 +65,12 @@ def test_one_birth_brings_one_mail(platform, people):
     people.act("officer3", numbers["newborn-insurance"], "accept").raise_for_status()
 
     def mail_texts() -> list[str]:
-        return [mail.text for mail in mails(platform.state) if any(number in mail.text for number in numbers.values())]
+        known = [filed["number"], *numbers.values()]
+        return [mail.text for mail in mails(platform.state) if any(number in mail.text for number in known)]
 
     # what concerns one case arrives in order, so nothing about the filing comes after this
     begun = re.compile("已经开始办理|已經開始辦理|begun work on it")
     wait_until("both parts have begun", lambda: sum(bool(begun.search(text)) for text in mail_texts()) == len(numbers))
     (received,) = [text for text in mail_texts() if not begun.search(text)]
     assert re.search("新生儿出生一件事|新生兒出生一件事|Having a child", received)
+    assert filed["number"] in received

@@ -71,6 +71,18 @@ def test_a_document_recorded_by_mistake_is_requested_again_after_undo(browser, b
     assert (case["status"], history(people, number)[-2][0]) == ("correction_requested", "work.documents-undone")
 
 
+def test_a_chosen_photo_stays_in_the_draft_when_the_next_card_is_read(browser, base):  # noqa: F811
+    with at_counter(browser, base) as clerk:
+        clerk.read(new_number(1892))
+        clerk.type("#name", "陈晓明")
+        clerk.press("counter.make-account")
+        clerk.open_form()
+        clerk.take_photo()
+        clerk.read(CARD)
+        clerk.press("counter.back")
+        expect(clerk.page.locator("#draft-files")).to_contain_text("me.jpg")
+
+
 @variants_without_scripts
 def test_a_file_moves_to_the_right_document(browser, base, people, language, scripts):  # noqa: F811
     citizen = people.sign_in("citizen")

@@ -95,6 +95,8 @@ def test_one_case_goes_through_app_web_phone_and_hall(browser, base, phone, peop
 
         act(desk, number, "accept")
         act(desk, number, "approve")
+        # outside the bundle, no department gives the child's page of the household register
+        press(desk, "filed-by.confirm-button")
         show_update(phone)
         expect(phone.locator("main")).to_contain_text(translate("next.result-paper", name="Social security card"))
         with visiting(browser, base) as counter:

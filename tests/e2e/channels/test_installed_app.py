@@ -16,6 +16,7 @@ from tests.support.e2e.pages import (
     base,
     browser,
     follow,
+    open_signed_in,
     press,
     sign_in,
     sign_out_online,
@@ -40,6 +41,10 @@ MANIFEST = """async () => {
     });
     return [manifest, await Promise.all(icons)];
 }"""
+COPIED_DRAFTS = """async () => {
+    const device = await import(new URL("device.js", document.querySelector("[data-not-sent]").src));
+    return (await device.copiesOf(await device.lastAccount())).map(({ id }) => id);
+}"""
 NO_WORKER_COMES = "navigator.serviceWorker.register = () => new Promise(() => {})"
 """On a bad network, the browser may take minutes to check for a newer service worker."""
 
@@ -53,6 +58,11 @@ def type_without_network(page: Page, address: str) -> None:
     page.goto(f"{ITEM}/apply")
     page.locator("#current_address").fill(address)
     expect(page.locator("#kept")).to_have_text(translate("app.kept"))
+
+
+def ask_to_sign_out(page: Page) -> None:
+    page.get_by_role("button", name=translate("sign-out.button"), exact=True).click()
+    expect(page.get_by_role("alert")).to_contain_text(translate("app.unsent"))
 
 
 def test_browsers_can_install_the_app(phone):
@@ -169,6 +179,43 @@ def save_on_other_device(people, draft: str, **changes: str) -> dict[str, str]:
     return citizen.patch(f"/api/v1{draft}", json=body).raise_for_status().json()["form"]
 
 
+def test_a_continued_draft_opens_offline_with_its_saved_answers(phone, people, draft):
+    open_signed_in(phone, "/app/login", "citizen2")
+    phone.goto(f"/app{draft}")
+    wait_until("the form is kept", lambda: phone.evaluate(CACHED_FORMS))
+    phone.context.set_offline(True)
+    phone.reload()
+    expect(phone.get_by_text(translate("app.draft-safe"))).to_be_visible()
+    follow(phone.locator("[data-begun] a"))
+    expect(phone.locator("#current_address")).to_have_value(ADDRESS)
+    phone.locator("#current_address").fill(LATER)
+    wait_until("it is kept", lambda: phone.evaluate(TYPED_HERE) == [LATER])
+    come_online(phone, "/app/me")
+    expect(phone.locator("#device")).to_contain_text(translate("app.sent"))
+    saved = save_on_other_device(people, draft)
+    assert (saved["current_address"], saved["telephone"]) == (LATER, "13800000001")
+    phone.context.set_offline(True)
+    phone.goto(f"{ITEM}/apply")
+    expect(phone.locator("#current_address")).to_have_value(LATER)
+
+
+@pytest.mark.long
+def test_the_copy_of_a_draft_follows_its_autosave_and_ends_with_the_draft(phone, people):
+    open_item(phone, "citizen2")
+    begin_new_draft(phone)
+    phone.locator("#current_address").fill(OTHER)
+    phone.wait_for_url("**/app/drafts/**")
+    draft_id = phone.url.split("/")[5]
+    wait_until("it is copied", lambda: phone.evaluate(COPIED_DRAFTS) == [draft_id])
+    phone.context.set_offline(True)
+    phone.goto("/app/")
+    follow(phone.locator("[data-begun] a"))
+    expect(phone.locator("#current_address")).to_have_value(OTHER)
+    people.sign_in("citizen2").delete(f"/api/v1/drafts/{draft_id}").raise_for_status()
+    come_online(phone, "/app/")
+    wait_until("the copy is deleted", lambda: phone.evaluate(COPIED_DRAFTS) == [])
+
+
 def test_a_concurrent_save_from_another_device_survives_a_sync(phone, people, draft):
     page = f"/app{draft}/questions/all"
     open_item(phone, "citizen2")
@@ -259,9 +306,37 @@ def test_who_signs_out_leaves_nothing_on_the_phone_even_without_a_network(phone)
     other_tab.goto("/app/me")
     type_without_network(phone, NEVER_SENT)
     assert phone.evaluate(TYPED_HERE) == [NEVER_SENT]
-    press(other_tab, "sign-out.button")
+    ask_to_sign_out(other_tab)
+    other_tab.get_by_role("button", name=translate("sign-out.stay")).click()
+    assert other_tab.evaluate(TYPED_HERE) == [NEVER_SENT]
+    ask_to_sign_out(other_tab)
+    press(other_tab, "app.delete-and-sign-out")
+    expect(other_tab.get_by_text(translate("app.signed-out"))).to_be_visible()
     assert other_tab.evaluate(TYPED_HERE) == []
     assert other_tab.evaluate(CACHED_FORMS) == 0
+    cookies = phone.context.cookies()
+    # the app is closed, and the next connection is for a page outside it
+    other_tab.close()
+    come_online(phone, "/account/")
+    expect(phone).to_have_url(re.compile("/login"))
+    phone.context.add_cookies([cookie for cookie in cookies if cookie["name"] != "onehall_signing_out"])
+    phone.goto("/app/cases")
+    expect(phone, "the sessions have ended, and not only their cookies").to_have_url(re.compile("/login"))
+
+
+@pytest.mark.long
+def test_an_open_app_finishes_a_sign_out_as_soon_as_it_has_a_network(phone):
+    open_item(phone, "citizen2")
+    phone.goto("/app/me")
+    other_tab = phone.context.new_page()
+    other_tab.goto("/app/cases")
+    phone.context.set_offline(True)
+    press(phone, "sign-out.button")
+    expect(other_tab.get_by_text(translate("app.signed-out"))).to_be_visible()
+    other_tab.close()
+    phone.context.set_offline(False)
+    expect(phone.get_by_role("heading", level=1)).to_have_text(translate("signed-out.title"))
+    assert "onehall_app" not in [cookie["name"] for cookie in phone.context.cookies()]
 
 
 def test_a_form_left_open_in_another_tab_keeps_nothing_after_the_sign_out(phone):
@@ -269,7 +344,8 @@ def test_a_form_left_open_in_another_tab_keeps_nothing_after_the_sign_out(phone)
     other_tab = phone.context.new_page()
     other_tab.goto("/app/me")
     type_without_network(phone, NEVER_SENT)
-    press(other_tab, "sign-out.button")
+    ask_to_sign_out(other_tab)
+    press(other_tab, "app.delete-and-sign-out")
     with phone.expect_navigation():
         phone.locator("#current_address").fill(OTHER)
     assert phone.evaluate(TYPED_HERE) == []

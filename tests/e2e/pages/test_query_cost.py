@@ -37,8 +37,9 @@ from tests.support.servers.processes import wait_until
 pytestmark = pytest.mark.slow
 
 COSTS = {
-    ("citizen", "/"): (1, 1),
-    ("citizen", "/cases"): (1, 1),
+    # the second statement finds the documents that cases lack before their acceptance
+    ("citizen", "/"): (1, 2),
+    ("citizen", "/cases"): (1, 2),
     ("citizen", "/cases/{open}"): (1, 2),
     ("citizen", "/items/{item}"): (0, 0),
     ("citizen", "{form}"): (1, 2),
