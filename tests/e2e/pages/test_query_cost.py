@@ -37,9 +37,8 @@ from tests.support.servers.processes import wait_until
 pytestmark = pytest.mark.slow
 
 COSTS = {
-    # the second statement finds the documents that cases lack before their acceptance
-    ("citizen", "/"): (1, 2),
-    ("citizen", "/cases"): (1, 2),
+    ("citizen", "/"): (1, 1),
+    ("citizen", "/cases"): (1, 1),
     ("citizen", "/cases/{open}"): (1, 2),
     ("citizen", "/items/{item}"): (0, 0),
     ("citizen", "{form}"): (1, 2),

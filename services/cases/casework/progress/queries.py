@@ -23,7 +23,7 @@ from services.cases.core.joint_parts import store as joint_cases
 from services.cases.core.remedies import load_remedies
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import promise_view
-from services.cases.documents.requirements.loaders import count_missing
+from services.cases.documents.requirements.loaders import is_lacking
 from services.cases.documents.results.rate_limits import too_many
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.case import Case
@@ -177,7 +177,7 @@ def describe_progress(tx: Transaction, case: Case) -> dict[str, Any]:
         progress["outcome"] = outcome.value
     progress["result_paper"] = describe_paper(tx.places, tx.catalogue, item, case, tx.now)
     # not their names, because a document that only some people need would reveal an answer
-    if count_missing(tx, [case]):
+    if is_lacking(tx, case):
         progress["lacks_documents"] = True
     return progress
 

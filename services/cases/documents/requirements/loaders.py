@@ -164,14 +164,21 @@ def load_for_cases(tx: Transaction, listed: Sequence[Case], *, is_for_applicant:
     return build_for_cases(tx, listed, _load_records(tx, listed), is_for_applicant=is_for_applicant)
 
 
-def count_missing(tx: Transaction, listed: Sequence[Case]) -> dict[str, int]:
+def count_missing(tx: Transaction, listed: Sequence[Case], rows: Iterable[store.Row]) -> dict[str, int]:
     """Return how many documents the applicants still have to hand in, by the numbers of the cases that lack any.
 
     Only cases that staff have not answered yet count. Afterwards, staff say what they need.
     """
     submitted = [case for case in listed if case.status == SUBMITTED]
-    checklists = load_for_cases(tx, submitted, is_for_applicant=True) if submitted else {}
+    if not submitted:
+        return {}
+    checklists = build_for_cases(tx, submitted, rows, is_for_applicant=True)
     return {number: len(checklist.missing) for number, checklist in checklists.items() if checklist.missing}
+
+
+def is_lacking(tx: Transaction, case: Case) -> bool:
+    """Whether `count_missing` counts the case."""
+    return case.status == SUBMITTED and bool(count_missing(tx, [case], _load_records(tx, [case])))
 
 
 def _load_records(tx: Transaction, listed: Sequence[Case]) -> list[store.Row]:

@@ -72,7 +72,7 @@ def get_overview(
     found = store.read_overview(tx, whose, limits_of(tx, FEW_UNDER_WAY), offered, accounts)
     overview: Overview = {
         "waiting": _waiting(tx, whose, found),
-        "under_way": _page(tx, found["under_way"], FEW_UNDER_WAY),
+        "under_way": _page(tx, found["under_way"], FEW_UNDER_WAY, found["records"]),
         "offers": _offers(tx, age, found, district or "") if _is_oneself(tx.actor) else [],
     }
     if found["running"]:
@@ -113,12 +113,12 @@ def list_by_state(
         row["number"]: {"form": row["result_form"], "valid_until": row["valid_until"]} if row["result_form"] else None
         for row in found["done"]
     }
-    done = _page(tx, found["done"], MAX_DONE)
+    done = _page(tx, found["done"], MAX_DONE, records=())
     done["items"] = [each | {"result": results[each["number"]]} for each in done["items"]]
     _add_joint_endings(tx, done["items"])
     by_state: CasesByState = {
         "waiting": _waiting(tx, whose, {**found, "ready": found["ready"][:max_ready]}),
-        "under_way": _page(tx, found["under_way"], max_under_way),
+        "under_way": _page(tx, found["under_way"], max_under_way, found["records"]),
         "done": done,
     }
     if len(found["ready"]) > max_ready:
@@ -171,8 +171,8 @@ def _is_oneself(actor: Actor) -> bool:
     return actor.act is None and actor.mandate is None
 
 
-def _page(tx: Transaction, rows: Sequence[Row], limit: int) -> FirstCases:
-    """Return the first `limit` rows, and whether there are more."""
+def _page(tx: Transaction, rows: Sequence[Row], limit: int, records: Sequence[Row]) -> FirstCases:
+    """Return the first `limit` rows, and whether there are more. `records` say which documents they have."""
     shown = [(store.case_of(row), row["named"]) for row in rows[:limit]]
     views = joint_case_file.brief_views(tx, [case for case, _ in shown])
     items: list[CaseRow] = [
@@ -184,7 +184,7 @@ def _page(tx: Transaction, rows: Sequence[Row], limit: int) -> FirstCases:
         }
         for case, named in shown
     ]
-    missing = count_missing(tx, [case for case, _ in shown])
+    missing = count_missing(tx, [case for case, _ in shown], records)
     for item in items:
         if item["number"] in missing:
             item["lacking"] = missing[item["number"]]

@@ -19,10 +19,11 @@ from services.cases.core.beneficiary_name import name_source, read_name
 from services.cases.core.case_columns import FIELDS, select_case
 from services.cases.core.offers.store import RUNNING_LIST, select_waiting
 from services.cases.core.transaction import Transaction
+from services.cases.documents.requirements.store import select_records
 from services.cases.filing.drafts.store import FILED_AS
 from services.cases.lists.my_cases.domain import LastApplication
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import OPEN
+from services.cases.rules.workflow.states import OPEN, SUBMITTED
 from services.cases.rules.workflow.tasks import HAS_TASKS
 
 Row = Mapping[str, Any]
@@ -42,10 +43,13 @@ _AWAITED: Final = f"""
     SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND {HAS_TASKS}
     ORDER BY answer_by, number LIMIT :max_waiting
 """  # noqa: S608
-_UNDER_WAY: Final = f"""
-    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND NOT {HAS_TASKS}
-    ORDER BY due_on, number DESC LIMIT :max_under_way
-"""  # noqa: S608
+_FROM_UNDER_WAY: Final = f"""
+    FROM cases WHERE {_MINE} AND {_IS_OPEN} AND NOT {HAS_TASKS} ORDER BY due_on, number DESC LIMIT :max_under_way
+"""
+_UNDER_WAY: Final = f"SELECT {_COLUMNS}, {_NAMED} {_FROM_UNDER_WAY}"
+_DOCUMENT_RECORDS: Final = select_records(
+    f"ARRAY(SELECT number FROM (SELECT number, status {_FROM_UNDER_WAY}) AS shown WHERE status = '{SUBMITTED}')"  # noqa: S608
+)
 # the planner expects a few cases for each applicant, and would read whole rows of thousands to sort them
 _DONE: Final = f"""
     SELECT c.*, r.form AS result_form
@@ -140,12 +144,13 @@ _OVERVIEW: Final = _combine(
     "overview",
     **_WAITING,
     under_way=_UNDER_WAY,
+    records=_DOCUMENT_RECORDS,
     taken=_TAKEN,
     declined=_SWITCHED_OFF,
     running=RUNNING_LIST,
     booked=_BOOKED,
 )
-_BY_STATE: Final = _combine("by_state", **_WAITING, under_way=_UNDER_WAY, done=_DONE)
+_BY_STATE: Final = _combine("by_state", **_WAITING, under_way=_UNDER_WAY, records=_DOCUMENT_RECORDS, done=_DONE)
 
 _HAS_UNSEEN: Final = (
     "c.number = ANY (ARRAY(SELECT number FROM evidence WHERE applicant = ANY (:companies) AND status = 'provided'))"
