@@ -120,6 +120,11 @@ x-way-out: &way-out
   HTTPS_PROXY: ${HTTPS_PROXY:-}
   ALL_PROXY: ${ALL_PROXY:-}
   NO_PROXY: ${NO_PROXY:-}
+  # Compose adds Docker's own proxy in both cases unless a variable is set here, and Python prefers the lower case
+  http_proxy: ${HTTP_PROXY:-}
+  https_proxy: ${HTTPS_PROXY:-}
+  all_proxy: ${ALL_PROXY:-}
+  no_proxy: ${NO_PROXY:-}
   # a name of our own, because some shells set SSL_CERT_FILE to a file that no container has
   SSL_CERT_FILE: ${ONEHALL_CA_FILE:-}
 
@@ -777,6 +782,9 @@ services:
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
       GF_PLUGINS_PREINSTALL_DISABLED: "true"
+      # it calls only Prometheus, which Docker's own proxy cannot reach
+      NO_PROXY: "*"
+      no_proxy: "*"
     volumes:
       - ./deploy/grafana/provisioning:/etc/grafana/provisioning:ro
       - ./deploy/grafana/dashboards:/etc/grafana/dashboards:ro

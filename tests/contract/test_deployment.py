@@ -323,9 +323,18 @@ that other people have set are requested without a proxy."""
 def test_compose_passes_the_proxy_settings_to_the_processes_that_use_them() -> None:
     names = {"HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "NO_PROXY"}
     given = {name: names & set(service.get("environment", ())) for name, service in composed()["services"].items()}
-    assert {name: found for name, found in given.items() if found} == dict.fromkeys(
-        (*BY_PROXY, "onehall", "alertmanager"), names
-    )
+    expected = dict.fromkeys((*BY_PROXY, "onehall", "alertmanager"), names) | {"grafana": {"NO_PROXY"}}
+    assert {name: found for name, found in given.items() if found} == expected
+
+
+def test_dockers_own_proxy_cannot_replace_the_operators() -> None:
+    """Compose adds Docker's proxy in upper and lower case, and a service's settings replace only the same key."""
+    services = composed()["services"]
+    for name in (*BY_PROXY, "onehall", "alertmanager"):
+        environment = services[name]["environment"]
+        for variable in ("HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "NO_PROXY"):
+            assert environment[variable.lower()] == environment[variable], name
+    assert services["grafana"]["environment"]["NO_PROXY"] == services["grafana"]["environment"]["no_proxy"] == "*"
 
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
