@@ -134,6 +134,17 @@ def test_upgrade_header_does_not_lift_the_limit() -> None:
     assert send_request(REQUEST_START, offered, *repeat(PIECE, 40))[:12] in (b"HTTP/1.1 431", b"")
 
 
+@pytest.mark.parametrize("offer", [b"", UPGRADE_HEADERS["Java"]], ids=["plain", "with an upgrade"])
+def test_a_request_with_two_hosts_is_refused(offer: bytes) -> None:
+    assert send_request(REQUEST_START + offer + b"Host: other.example\r\n\r\n").startswith(b"HTTP/1.1 400 ")
+
+
+def test_what_follows_a_connect_is_not_read_as_a_request() -> None:
+    connect = b"CONNECT / HTTP/1.1\r\nHost: hall.example\r\n\r\n"
+    responses = send_request(connect + REQUEST_START + b"Content-Length: 3\r\n\r\nend", max_bytes=-1)
+    assert responses.count(b"HTTP/1.1 ") == 1
+
+
 def test_shutdown_ends_an_endless_response() -> None:
     async def endless_app(scope: Any, receive: Any, send: Any) -> None:
         scope[ENDLESS] = True
