@@ -58,7 +58,7 @@ def copy_to_agents(database: Database, directory: Directory) -> bool:
     if not notices:
         return False
     try:
-        agents = directory.agents({_matter_of(notice) for notice in notices.values()})
+        agents = directory.agents({_build_matter(notice) for notice in notices.values()})
         contacts = _load_contacts(directory, agents)
     except ApiUnavailable as error:
         log.warning("the agents of %d messages cannot be looked up now: %s", len(notices), error)
@@ -68,7 +68,7 @@ def copy_to_agents(database: Database, directory: Directory) -> bool:
         for message_id, notice in notices.items():
             if message_id not in taken:
                 continue
-            for agent in agents.get(_matter_of(notice), ()):
+            for agent in agents.get(_build_matter(notice), ()):
                 copy = replace(notice, recipient=agent, on_behalf_of=notice.recipient)
                 store.add_notification(session, copy, _choose_channels(copy, contacts))
     return len(taken) == BATCH
@@ -85,7 +85,7 @@ def _load_waiting(database: Database) -> dict[str, store.Notice]:
     return notices
 
 
-def _matter_of(notice: store.Notice) -> Matter:
+def _build_matter(notice: store.Notice) -> Matter:
     return Matter(notice.recipient, notice.item or "", notice.number)
 
 

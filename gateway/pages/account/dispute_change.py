@@ -54,11 +54,11 @@ async def show_done(page: ThisPage, outcome: Outcome | None = None, way_back: st
 
 
 def _redirect_to_done(notice: dict[str, Any]) -> Response:
-    query = {"outcome": _outcome_of(notice), "way_back": notice["way_back"], "hours": _hours_of(notice)}
+    query = {"outcome": _find_outcome(notice), "way_back": notice["way_back"], "hours": _get_hours(notice)}
     return RedirectResponse(f"/not-me/done?{urlencode(query)}", 303)
 
 
-def _outcome_of(notice: dict[str, Any]) -> Outcome:
+def _find_outcome(notice: dict[str, Any]) -> Outcome:
     if notice["is_by_card"]:
         return Outcome.NOTHING
     if notice["needs_card"]:
@@ -66,7 +66,7 @@ def _outcome_of(notice: dict[str, Any]) -> Outcome:
     return Outcome.STOPPED if notice["stops_only"] else Outcome.LOCKED
 
 
-def _hours_of(notice: dict[str, Any]) -> int:
+def _get_hours(notice: dict[str, Any]) -> int:
     return math.ceil(int(notice["wait_seconds"]) / 3_600)
 
 
@@ -86,7 +86,7 @@ async def _confirmation(page: Page, code: str) -> Response:
 def _render_question(page: Page, notice: dict[str, Any], action: str, code: str = "") -> Response:
     typed = {"code": code} if page.request.method == "POST" else None
     return page.render(
-        "account/dispute_change.html", posted=typed, notice=notice, hours=_hours_of(notice), action=action, code=code
+        "account/dispute_change.html", posted=typed, notice=notice, hours=_get_hours(notice), action=action, code=code
     )
 
 

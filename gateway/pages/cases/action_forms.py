@@ -508,7 +508,7 @@ def documents_of(file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
 def missing_of(file: CaseFile, translate: Catalogue) -> list[str]:
     """Return what the applicant has to bring, in words, according to the latest request of staff. Return an empty list
     if they have to bring nothing."""
-    return [describe_requested(each, file["item"], translate) for each in _missing(file)]
+    return [describe_requested(missing, file["item"], translate) for missing in _missing(file)]
 
 
 def differing_of(file: CaseFile, translate: Catalogue) -> list[str]:

@@ -175,17 +175,17 @@ def _bring_photo(shown: Shown) -> NextStep | None:
 
 def _list_lacking(shown: Shown) -> list[dict[str, Any]]:
     """Return the evidence for documents that the applicant has neither handed in nor shown."""
-    there = {each["code"] for each in shown.documents if each["is_handed_in"] or each["is_seen"]}
-    return [each for each in shown.evidence if each["code"] not in there]
+    there = {document["code"] for document in shown.documents if document["is_handed_in"] or document["is_seen"]}
+    return [evidence for evidence in shown.evidence if evidence["code"] not in there]
 
 
 def _hand_in_unfound(shown: Shown) -> NextStep | None:
     if shown.file["case"]["status"] not in OPEN:
         return None
     # a record has no card among the documents, because nobody hands it in
-    offered = {each["code"] for each in shown.documents}
-    lacking = [each for each in _list_lacking(shown) if each["code"] in offered]
-    unfound = next((each for each in lacking if each["status"] == "not-found"), None)
+    offered = {document["code"] for document in shown.documents}
+    lacking = [evidence for evidence in _list_lacking(shown) if evidence["code"] in offered]
+    unfound = next((evidence for evidence in lacking if evidence["status"] == "not-found"), None)
     if unfound is None:
         return None
     text = shown.translate("next.not-found", name=unfound["name"])

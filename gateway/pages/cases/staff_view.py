@@ -229,7 +229,7 @@ def _describe_progress(page: Page, file: CaseFile) -> dict[str, Any]:
 def _name_viewer(page: Page, file: CaseFile) -> str | None:
     """An officer who has never opened the worklist has no name yet. The id of their account stands in its place."""
     name = file.get("looked_at_by")
-    if any(each["subject"] == name for each in file.get("choices", {}).get("assign", ())):
+    if any(officer["subject"] == name for officer in file.get("choices", {}).get("assign", ())):
         return page.translate("work.by-colleague")
     return name
 

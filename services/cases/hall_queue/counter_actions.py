@@ -191,8 +191,10 @@ def get_queue(tx: Transaction) -> QueueView:
         booking=_describe_booking(tx, current),
         waiting=store.count_waiting(tx.session, hall.code, today),
         upcoming=[_listed(each) for each in order],
-        missed=sorted((_listed(each) for each in found if can_return(tx, each)), key=itemgetter("number")),
-        deferred=sorted((_listed(each) for each in waiting if each.is_deferred(tx.now)), key=itemgetter("number")),
+        missed=sorted((_listed(ticket) for ticket in found if can_return(tx, ticket)), key=itemgetter("number")),
+        deferred=sorted(
+            (_listed(ticket) for ticket in waiting if ticket.is_deferred(tx.now)), key=itemgetter("number")
+        ),
     )
 
 

@@ -129,7 +129,7 @@ def _request_entry(
     request = requests_in(rows)[-1]
     entry = _entry(tx, case, TAKE if _can_tick(item, request, checklist) else CORRECT, item, request.documents)
     reasons = (rows[-1].details or {}).get("reasons", {})
-    texts = {each.document: each.text for each in request.named}
+    texts = {missing.document: missing.text for missing in request.named}
     for paper in entry["papers"]:
         paper["reason"] = reasons.get(paper["code"])
         paper["text"] = texts[paper["code"]]
@@ -138,7 +138,7 @@ def _request_entry(
 
 def _can_tick(item: ServiceItem, request: Request, checklist: Checklist) -> bool:
     """Return whether one press answers the request, because the papers themselves are all that it asks for."""
-    if not request.documents or not all(each.document for each in request.named):
+    if not request.documents or not all(missing.document for missing in request.named):
         return False
     # The photo that a certificate shows has to be a file. Without a new scan, the officer would have only the old one.
     needs_file = {printed_in(item.description)}

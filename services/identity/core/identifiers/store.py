@@ -307,4 +307,4 @@ def list_phones(session: Session, vault: Vault, subjects: Sequence[str]) -> dict
         row.subject.in_(subjects), row.kind == PHONE, row.confirmed_at.is_not(None)
     )
     rows = session.execute(held).all() if subjects else ()
-    return {each.subject: number for each in rows if (number := decrypt_row(vault, each))}
+    return {row.subject: number for row in rows if (number := decrypt_row(vault, row))}
