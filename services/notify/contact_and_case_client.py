@@ -230,7 +230,8 @@ class Directory:
     def item_names(self, item: str) -> ItemNames:
         """Return the name of a service item or a rated place in each language.
 
-        The name is cached, with a TTL of five minutes. While the API is unavailable, the last known name is returned.
+        A published name is cached, with a TTL of five minutes. While the API is unavailable, the last known name is
+        returned. A service that is not published yet has the name of its draft.
         """
         names, until = self._names.get(item, ({}, 0.0))
         if self._now() < max(until, self._names_pause):
@@ -238,8 +239,10 @@ class Directory:
         path = f"places/{item.removeprefix(PLACE_PREFIX)}" if item.startswith(PLACE_PREFIX) else f"items/{item}"
         try:
             response = self._api.get(f"/api/v1/{path}")
-            if response.status_code != httpx2.codes.NOT_FOUND:
-                names = dict(response.raise_for_status().json()["name"])
+            if response.status_code == httpx2.codes.NOT_FOUND:
+                # not cached, because the service may be renamed or published at any moment
+                return names or self._find_draft_names(item)
+            names = dict(response.raise_for_status().json()["name"])
         except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:
             log.warning(
                 "the name of the service item %s cannot be read, so its last known name is used: %r", item, error
@@ -260,6 +263,11 @@ class Directory:
         except httpx2.HTTPError as error:
             raise DirectoryUnavailable(f"item: {error!r}") from error
         return True
+
+    def _find_draft_names(self, item: str) -> ItemNames:
+        if item.startswith(PLACE_PREFIX):
+            return {}
+        return dict(self._api.post("/api/v1/contacts/item-draft", {"item": item}).raise_for_status().json())
 
     def _find(self, subjects: list[str]) -> dict[str, Contact]:
         response = self._api.post("/api/v1/contacts", {"subjects": subjects})

@@ -41,6 +41,10 @@ class BookingsQuestion(Body):
     bookings: list[Code] = Field(min_length=1, max_length=100, description="the ids of the bookings")
 
 
+class ItemDraftQuestion(Body):
+    item: Code
+
+
 class Matter(Body):
     account: Code
     item: Code

@@ -15,6 +15,7 @@ from gateway.api.internal.contact_schemas import (
     CaseLettersQuestion,
     ContactsQuestion,
     GoneEndpoints,
+    ItemDraftQuestion,
     LettersQuestion,
     Matter,
     PhoneReply,
@@ -84,6 +85,12 @@ async def list_booking_notices(services: Services, actor: ContactsActor, questio
             if not is_represented_by(principals.get(notice["agent"] or "", ()), Target(**sources[booking]["target"])):
                 notice["agent"] = None
     return JSONResponse(notices)
+
+
+@router.post("/contacts/item-draft", response_model=dict[str, str])
+async def get_item_draft_name(services: Services, actor: ContactsActor, question: ItemDraftQuestion) -> Response:
+    """Get the name of a service that is not published yet, by language, for messages to its editors and reviewers."""
+    return JSONResponse(await services.by(actor).call(cases.get_item_draft_name, question.item))
 
 
 @router.post("/contacts/agents", response_model=list[list[str]])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from chassis.domain.document_name_detection import material_name
 from chassis.domain.responses.item_editing import ConfirmedLink, ItemDraft, Source
-from onehall.contracts.errors import NotFound
+from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue import document_kinds, imported_guide_store
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.links import store as link_store
@@ -47,6 +47,17 @@ def get_draft(tx: Transaction, code: str, check: bool = True, with_papers: bool 
         if code in links.results:
             shown["family_type"] = links.results[code].type
     return shown
+
+
+def get_draft_name(tx: Transaction, code: str) -> dict[str, str]:
+    """Return a draft's name in each language, if it has one. This is for the client that notifies its reviewers."""
+    if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
+        raise NotPermitted("get_item_draft_name")
+    name = store.load_name(tx.session, code)
+    # a draft is saved even while it is invalid
+    if isinstance(name, str) or (isinstance(name, dict) and isinstance(name.get("zh-Hans"), str)):
+        return in_all_languages(name)
+    return {}
 
 
 def _find_links(source: Source, links: Links) -> dict[str, ConfirmedLink]:

@@ -25,6 +25,7 @@ class ItemEditingEntrypoints(
     get_new_item_choices = rpc_in_transaction(new_items.get_choices)
     begin_item_draft = rpc_in_transaction(new_items.begin_draft)
     get_item_draft = rpc_in_transaction(queries.get_draft)
+    get_item_draft_name = rpc_in_transaction(queries.get_draft_name)
     save_item_draft = rpc_in_transaction(commands.save_draft)
     upload_item_source = rpc_in_transaction(upload.upload_source)
     undo_item_draft = rpc_in_transaction(commands.undo)

@@ -40,6 +40,7 @@ _IN_REVIEW = f"SELECT {', '.join(_READ)} FROM item_drafts WHERE status IN {IN_RE
 _OF_ITEMS = text(f"{_IN_REVIEW} AND CAST(base_versions AS jsonb) ?| :codes ORDER BY code")
 _OF_BUNDLES = text(f"{_IN_REVIEW} AND review ->> 'awaited' <> '[]' ORDER BY code")
 _HAS_SCHEDULED = text("SELECT EXISTS (SELECT FROM item_scheduled_changes WHERE code = :code)")
+_NAME = text("SELECT source -> 'name' FROM item_drafts WHERE code = :code")
 _REVISION = text("SELECT revision FROM item_drafts WHERE code = :code")
 _SET_STATUS = text("UPDATE item_drafts SET status = :status, review = :review WHERE code = :code")
 _CLOSE = text(
@@ -75,6 +76,11 @@ def lock(session: Session, code: str) -> None:
 def load(session: Session, code: str) -> Draft | None:
     row = session.execute(_LOAD, {"code": code}).one_or_none()
     return Draft(*row) if row else None
+
+
+def load_name(session: Session, code: str) -> Any:
+    """Return the name as it is written in a draft, also in a closed one."""
+    return session.execute(_NAME, {"code": code}).scalar()
 
 
 def list_drafts(session: Session, departments: list[str]) -> Sequence[Any]:

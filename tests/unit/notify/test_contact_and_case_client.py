@@ -24,6 +24,7 @@ class Api:
         self.valid_token = "token-1"
         self.refused_subjects: set[str] = set()
         self.helped: dict[str, dict[str, str]] = {}
+        self.draft_names: dict[str, dict[str, str]] = {}
         self.marked: list[tuple[str, str]] = []
 
     def __call__(self, request: httpx2.Request) -> httpx2.Response:
@@ -36,6 +37,7 @@ class Api:
             "/oauth/token": self._token,
             "/api/v1/contacts": self._contacts,
             "/api/v1/contacts/cases": self._cases,
+            "/api/v1/contacts/item-draft": self._item_draft,
             "/api/v1/contacts/staff": self._staff,
             "/api/v1/contacts/unreachable": self._unreachable,
         }.get(path, self._item)(request)
@@ -59,6 +61,9 @@ class Api:
     def _cases(self, request: httpx2.Request) -> httpx2.Response:
         numbers = json.loads(request.content)["numbers"]
         return httpx2.Response(200, json={number: {"status": "submitted"} | self.helped for number in numbers})
+
+    def _item_draft(self, request: httpx2.Request) -> httpx2.Response:
+        return httpx2.Response(200, json=self.draft_names.get(json.loads(request.content)["item"], {}))
 
     def _staff(self, request: httpx2.Request) -> httpx2.Response:
         payload = json.loads(request.content)
@@ -180,6 +185,15 @@ def test_an_item_that_is_gone_has_no_names(directory: Directory, api: Api) -> No
     api.status["/api/v1/items/gone"] = 404
     assert directory.item_names("gone") == {}
     assert directory.item_names("elderly-card") == NAME
+
+
+def test_a_new_service_has_the_name_of_its_draft_until_it_is_published(directory: Directory, api: Api) -> None:
+    api.status["/api/v1/items/s3cfvp4py"] = 404
+    for name in ("优待证", "老年优待证"):
+        api.draft_names["s3cfvp4py"] = {"zh-Hans": name}
+        assert directory.item_names("s3cfvp4py") == {"zh-Hans": name}
+    del api.status["/api/v1/items/s3cfvp4py"]
+    assert directory.item_names("s3cfvp4py") == NAME
 
 
 def test_contact_of_one_account(directory: Directory, api: Api) -> None:
