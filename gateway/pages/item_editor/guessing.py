@@ -18,13 +18,13 @@ _UNIT: Final = re.compile(
 )
 _KINDS: Final = {
     "^(是否|有无|能否)|是否|婚否$|吗[?？]?$": {"kind": "yes-no"},
-    "身份证号|身份号码|^身份证$": {"kind": "id-number"},
-    "信用代码": {"kind": "credit-code"},
-    "电话|手机|固话|座机|联系方式$": {"kind": "phone"},
-    "邮箱|电子信箱|电子邮件|(?i:e-?mail)": {"kind": "email"},
-    "邮编|邮政编码": {"kind": "postal-code"},
-    "银行卡号": {"kind": "bank-card"},
-    "银行账号|收款账号": {"kind": "bank-account"},
+    "身份证号码?$|身份号码$|^身份证$": {"kind": "id-number"},
+    "信用代码$": {"kind": "credit-code"},
+    "(?:电话|手机|固话|座机)(?:号码?)?$|联系方式$": {"kind": "phone"},
+    "(?:邮箱|电子信箱|电子邮件|(?i:e-?mail))(?:地址)?$": {"kind": "email"},
+    "邮编$|邮政编码$": {"kind": "postal-code"},
+    "银行卡号码?$": {"kind": "bank-card"},
+    "银行账号$|收款账号$": {"kind": "bank-account"},
     "开户银?行$": {"list": "banks"},
     "国籍|国家$": {"list": "countries"},
     "民族$": {"kind": "ethnicity"},
@@ -39,7 +39,8 @@ _KINDS: Final = {
     "数量?$|年龄$|人口$": {"kind": "number"},
     "说明$|[理事]由$|原因$|范围$|备注$|内容$|简历$|经历$|简介$|概[况述]$|经过$|简述$": {"kind": "long-text"},
 }
-"""The first pattern that a title matches gives its kind."""
+"""The first pattern that a title matches gives its kind. A noun counts only at the end of the title, where Chinese
+says what a thing is: 电话费 is no phone number."""
 
 
 def choice_code(label: str, taken: Collection[str] = ()) -> str:

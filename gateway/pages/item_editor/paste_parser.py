@@ -18,7 +18,8 @@ _LABELS_AND_BLANKS: Final = re.compile(r"(?!.*(?:[必选不]填|[单多]选))(?:
 """A row of a printed form, with an empty cell after each label."""
 _END_OF_TITLE: Final = re.compile(rf"(?<![(（]单位)[:：]|\t|(?=[{_BOXES}])")
 _OPTIONAL: Final = "选填|可不填|非必填"
-_ON_HELD_LICENCE: Final = re.compile("变更|延[续期]|续期|注销|[补换][办发证领]")
+_SITUATION_TITLES: Final = ("办理情形", "辦理情形")
+_FILLERS: Final = " \u3000、；;，_"
 
 
 def lines_of(text: str) -> list[str]:
@@ -51,31 +52,36 @@ def question_in(line: str) -> dict[str, Any]:
     line, is_table = without_note(line, "表格|可?多行")
     if is_table:
         return _table_in(line)
-    line, is_optional = without_note(without_note(line, "必填|单选")[0], _OPTIONAL)
+    line, is_single = without_note(without_note(line, "必填")[0], "单选")
+    line, is_optional = without_note(line, _OPTIONAL)
     line, is_several = without_note(line, "可?多选")
     title, *rest = _END_OF_TITLE.split(line, maxsplit=1)
-    entries = entries_in("".join(rest))
+    details = "".join(rest)
+    entries = entries_in(details)
     question: dict[str, Any] = {"title": title.strip()}
+    # a hint can list things, too, so punctuation alone makes no choices
+    is_marked = is_single or _has_cells(details) or "其他" in entries or question["title"] in _SITUATION_TITLES
     if entries == ["是", "否"]:
         question["kind"] = "yes-no"
     elif len(entries) == 1 and re.fullmatch(r"年[\s_]*月[\s_]*日?", entries[0]):
         question["kind"] = "date" if "日" in entries[0] else "month"
-    elif len(entries) > 1 or is_several or question["title"] == "性别":
+    elif (len(entries) > 1 and is_marked) or is_several or question["title"] == "性别":
         labels = entries or ([] if is_several else ["男", "女"])
         question["choices"] = {choice_code(label): label for label in labels if label != "其他"}
         question |= {key: True for key, is_set in (("several", is_several), ("other", "其他" in labels)) if is_set}
+    elif len(entries) > 1:
+        question["hint"] = details.strip(_FILLERS)
     else:
         question |= guess_kind(question["title"]) | ({"hint": entries[0]} if entries else {})
     return question | ({"optional": True} if is_optional else {})
 
 
 def is_purpose(question: dict[str, Any]) -> bool:
-    """Return whether a pasted question asks what is applied for, such as a new licence or its cancellation."""
+    """Return whether a pasted question asks what is applied for. Only its title says so, because the decision prints
+    the answer under that title."""
     if "choices" not in question or question.keys() & {"several", "optional"}:
         return False
-    return question["title"] in ("办理情形", "辦理情形") or any(
-        map(_ON_HELD_LICENCE.search, question["choices"].values())
-    )
+    return question["title"] in _SITUATION_TITLES
 
 
 def _table_in(line: str) -> dict[str, Any]:
@@ -92,6 +98,9 @@ def entries_in(text: str) -> list[str]:
     # other commas are those of a sentence
     if re.fullmatch(r"\w{1,4}(?:[，,] ?\w{1,4}){2,}", without_note(text, f"必填|{_OPTIONAL}")[0]):
         return re.split("[，,] ?", text.strip())
-    has_cells = re.search(rf"[{_BOXES}\t]", text.strip())
-    separator = rf"[{_BOXES}\t]" if has_cells else r"[、/；;](?![^(（)）]{0,100}[)）])"
-    return [entry for each in re.split(separator, text) if (entry := each.strip(" \u3000、；;，_"))]
+    separator = rf"[{_BOXES}\t]" if _has_cells(text) else r"[、/；;](?![^(（)）]{0,100}[)）])"
+    return [entry for each in re.split(separator, text) if (entry := each.strip(_FILLERS))]
+
+
+def _has_cells(text: str) -> bool:
+    return bool(re.search(rf"[{_BOXES}\t]", text.strip()))

@@ -74,7 +74,7 @@ def kept(e: Editing, path: Path, question: dict[str, Any]) -> dict[str, Any]:
 def kind_field(e: Editing, path: Path, question: dict[str, Any], label: str) -> Field:
     may_have_rows = path[0] == "asks" and len(path) == 3
     kinds = {each: e.t(f"editor.kind-{each}") for each in KINDS if each != "rows" or may_have_rows}
-    write = partial(_set_kind, e, path)
+    write = partial(set_kind, e, path)
     return Field(
         (*path, "kind"), label, "select", options=kinds, value=kind_of(question), write=write, name=f"{path[-1]}.kind"
     )
@@ -104,7 +104,7 @@ def _fields_of_kind(e: Editing, path: Path, question: dict[str, Any], earlier: Q
             yield from _operands(e, at, earlier)
 
 
-def _set_kind(e: Editing, path: Path, kind: str) -> None:
+def set_kind(e: Editing, path: Path, kind: str) -> None:
     implied: dict[str, dict[str, Any]] = {
         "text": {},
         "choice": {"choices": {}},

@@ -19,6 +19,7 @@ from gateway.pages.item_editor import (
 from gateway.pages.item_editor.changed_texts import SITUATIONS, QuestionTexts
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
+from gateway.pages.item_editor.guessing import choice_code
 from onehall.contracts.questions.company import COMPANY_ANSWERS
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 
@@ -156,9 +157,30 @@ def _confirmation(e: Editing, among: list[Card]) -> Iterator[Card]:
         question = questions_at(e, card.path[:-1]).get(str(card.path[-1]), {})
         fields.append(question_fields.kind_field(e, card.path, question, card.title))
         fields[-1].hint = _pasted_details(e, card, question)
+        fields[-1].write = partial(_correct_kind, e, card.path, question)
     if fields:
         done = Action("done", e.t("editor.confirm"), lambda _: "")
         yield Card(_CONFIRM, e.t("editor.confirm-kinds", number=len(fields)), fields=fields, actions=[done])
+
+
+def _correct_kind(e: Editing, path: Path, pasted: dict[str, Any], kind: str) -> None:
+    """The rest of a pasted line is the choices or the hint, depending on the kind."""
+    entries = paste_parser.entries_in(chinese(pasted.get("hint")))
+    labels = _list_labels(pasted)
+    question_fields.set_kind(e, path, kind)
+    has_choices = "choices" in e.get(path)
+    if has_choices and not labels and len(entries) > 1:
+        e.put((*path, "choices"), {choice_code(entry): entry for entry in entries})
+        e.put((*path, "hint"), None)
+    elif labels and not has_choices and "hint" not in pasted:
+        e.put((*path, "hint"), "、".join(labels))
+
+
+def _list_labels(question: dict[str, Any]) -> list[str]:
+    labels = list(map(chinese, choices_of(question).values()))
+    if question.get("other"):
+        labels.append("其他")
+    return labels
 
 
 def _pasted_details(e: Editing, card: Card, question: dict[str, Any]) -> str:
@@ -166,8 +188,12 @@ def _pasted_details(e: Editing, card: Card, question: dict[str, Any]) -> str:
     has_applicant = card.group == "question" and e.get(("applicant",)) is not False
     if has_applicant and card.title.removeprefix("申请人") in _ALWAYS_ASKED:
         return e.t("editor.asked-already")
-    labels = [*map(chinese, choices_of(question).values()), *(["其他"] if question.get("other") else [])]
-    return " / ".join(labels) or chinese(question.get("hint"))
+    if labels := _list_labels(question):
+        return " / ".join(labels)
+    hint = chinese(question.get("hint"))
+    if len(paste_parser.entries_in(hint)) > 1:
+        return e.t("editor.may-be-choices", hint=hint)
+    return hint
 
 
 def add_action(e: Editing, path: Path) -> Action:

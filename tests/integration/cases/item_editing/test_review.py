@@ -381,3 +381,22 @@ def test_a_required_document_that_nobody_provides_is_refused_in_the_editor_and_n
     assert "可能还会请您提供：户口簿" in page
     assert "替您取" not in page
     assert f"{parks.code} (户口簿)" in str(find_in_catalogue(parks.database, unprovided_documents.find))
+
+
+def test_only_the_notifier_reads_the_name_of_an_unpublished_service(parks):
+    notifier = Actor("notify", "notify", scopes=("contacts",))
+    code = parks.call("eve", "begin_item_draft", "养猫登记", "511602", "", "", "individual")
+    name = parks.replica.call("get_item_draft_name", code, actor=notifier)
+    assert (name["zh-Hans"], name["zh-Hant"]) == ("养猫登记", "養貓登記")
+    assert parks.replica.call("get_item_draft_name", "unknown", actor=notifier) == {}
+    for other in (replace(notifier, subject="li"), replace(notifier, scopes=("cases",))):
+        with pytest.raises(NotPermitted):
+            parks.replica.call("get_item_draft_name", code, actor=other)
+
+
+def test_the_version_that_withdraws_a_service_says_so(parks):
+    parks.call("sue", "set_item_withdrawn", parks.code, True)
+    client = staff_client(parks.replica, parks.department, ROLES["sue"])
+    page = client.get(f"/department/items/{parks.code}/versions", headers=HEADERS).text
+    assert "· 事项已下线" in page
+    assert "草稿不能提交" not in page

@@ -6,6 +6,7 @@ from chassis.domain import question_kinds
 from chassis.domain.question_kinds import OPERATIONS
 from gateway.i18n import CATALOGUES
 from gateway.pages.item_editor import paste_parser
+from gateway.pages.item_editor.guessing import choice_code
 from gateway.pages.item_editor.question_fields import KINDS, KNOWN
 from gateway.pages.item_editor.questions import GROUPS, MAX_PASTED
 from onehall.contracts.questions.company import COMPANY_ANSWERS
@@ -43,7 +44,15 @@ def drafts():
         ("网络经营 □是 □否", {"title": "网络经营", "kind": "yes-no"}),
         ("住所：按营业执照填写", {"title": "住所", "hint": "按营业执照填写"}),
         ("住所：如有变更，请填新址", {"title": "住所", "hint": "如有变更，请填新址"}),
-        ("用途：住宅，商业，办公", {"title": "用途", "choices": ["住宅", "商业", "办公"]}),
+        ("住址：请填写省、市、区及门牌号", {"title": "住址", "hint": "请填写省、市、区及门牌号"}),
+        ("住址\t省/市/区；门牌号", {"title": "住址", "hint": "省/市/区；门牌号"}),
+        ("收入：三千以下、三千以上", {"title": "收入", "hint": "三千以下、三千以上"}),
+        ("联系电话号码", {"title": "联系电话号码", "kind": "phone"}),
+        ("电话费", {"title": "电话费"}),
+        ("手机品牌", {"title": "手机品牌"}),
+        ("邮箱服务商", {"title": "邮箱服务商"}),
+        ("身份证号变更原因", {"title": "身份证号变更原因", "kind": "long-text"}),
+        ("用途（单选）：住宅，商业，办公", {"title": "用途", "choices": ["住宅", "商业", "办公"]}),
         ("解除：__年  月  日", {"title": "解除", "kind": "date"}),
         ("租金（元/月）", {"title": "租金", "kind": "amount", "unit": "元/月"}),
         ("同意户数（户）", {"title": "同意户数", "kind": "number", "unit": "户"}),
@@ -89,6 +98,27 @@ def test_headings_and_cells_of_a_printed_form_are_read(text, sections):
 def test_the_confirmation_shows_whole_lines_and_what_is_asked_twice(drafts):
     html = drafts.open("questions").paste("more", "姓名\n成员（表格）：姓名\n用途：住宅、其他\n住所：按执照填").html
     assert [html.count(each) for each in (t("editor.asked-already"), "住宅 / 其他", "按执照填")] == [1, 1, 1]
+
+
+def test_the_editor_says_whether_a_pasted_list_is_a_hint_or_choices():
+    drafts = Drafts()
+    page = drafts.open("questions").paste("more", "住址：请填写省、市、区\n用途：住宅、商业\n楼层\t数字\t从一楼算起")
+    assert page.html.count(t("editor.may-be-choices", hint="住宅、商业")) == 1
+    _, use, floor = drafts.source["asks"]["申请信息"]
+    page.send({f"confirm.{use}.kind": "choice", f"confirm.{floor}.kind": "number"}, do="confirm:done")
+    assert list(drafts.source["asks"]["申请信息"].values()) == [
+        {"title": "住址", "hint": "请填写省、市、区"},
+        {"title": "用途", "choices": {choice_code("住宅"): "住宅", choice_code("商业"): "商业"}},
+        {"title": "楼层", "kind": "number", "hint": "数字、从一楼算起"},
+    ]
+    assert drafts.errors == []
+
+
+@pytest.mark.parametrize("line", ["房屋状态：正常、已注销", "房屋状态：□正常 □已注销", "证件（单选）：原件、补办件"])
+def test_a_pasted_choice_makes_no_question_the_situation(line):
+    drafts = Drafts()
+    drafts.open("questions").paste("more", line)
+    assert "situation" not in drafts.source["asks"]["申请信息"]
 
 
 @pytest.mark.parametrize(("typed", "labels"), [("住宅、商业", ["住宅", "商业"]), ("门、窗\n电梯", ["门、窗", "电梯"])])

@@ -8,7 +8,7 @@ from gateway.pages.item_editor.guessing import choice_code
 from tests.support.gateway.item_editor import Drafts
 
 
-@pytest.mark.parametrize("line", ["申请事项：核发、注销登记", "办理情形：开业、歇业"])
+@pytest.mark.parametrize("line", ["办理情形（单选）：核发、注销登记", "办理情形：开业、歇业"])
 def test_each_choice_of_the_pasted_purpose_can_have_an_effect(line: str) -> None:
     drafts = Drafts()
     drafts.open("questions").paste("more", f"事由（多选）：变更、注销\n{line}\n上次办理：变更、延续")
