@@ -664,6 +664,7 @@ open:
   - GET /operator/imports/{upload}
   - POST /operator/imports/{upload}
   - POST /operator/imports/{upload}/choices
+  - POST /operator/imports/{upload}/defaults
   - GET /operator/imports/{upload}/changes.xlsx
   - GET /operator/texts/{event}
   - POST /operator/texts/{event}

@@ -128,6 +128,8 @@ class UploadedImport(TypedDict):
     status: Status
     files: list[str]
     list_name: str
+    always: dict[str, str]
+    columns: str
     done: int
     total: int
     report: UploadReport

@@ -57,7 +57,7 @@ async def upload_list(page: ThisPage) -> Response:
     options = UploadOptions(
         files=list(files),
         language=page.translate.language,
-        always={column: value for column in _SUPPLIED if (value := text_in(posted.fields, column))},
+        always=_read_defaults(posted.fields),
         columns=text_in(posted.fields, "columns"),
         choices={},
     )
@@ -93,6 +93,16 @@ async def decide_import(page: ThisPage, upload: str) -> Response:
     return RedirectResponse(f"{HERE}/{upload}", 303)
 
 
+@router.post("/{upload:code}/defaults")
+async def supply_defaults(page: ThisPage, upload: str) -> Response:
+    posted = await page.form()
+    try:
+        await page.call(cases.supply_guide_import, upload, _read_defaults(posted), text_in(posted, "columns"))
+    except InvalidInput as error:
+        return await _render_import(page, upload, 0, describe_error(error.faults[0], page.translate), posted)
+    return RedirectResponse(f"{HERE}/{upload}", 303)
+
+
 @router.get("/{upload:code}/changes.xlsx", dependencies=[MayBeSaved])
 async def download_changes(page: ThisPage, upload: str) -> Response:
     differences: list[ServiceDifference] = []
@@ -107,6 +117,10 @@ def _require_operator(page: Page) -> None:
     """`cases` checks this, too. But nobody else may have the gateway read a workbook."""
     if "operator" not in page.signed_in.actor.roles:
         raise NotPermitted
+
+
+def _read_defaults(posted: FormData) -> dict[str, str]:
+    return {column: value for column in _SUPPLIED if (value := text_in(posted, column))}
 
 
 async def _receive(posted: FileForm) -> dict[str, bytes]:
@@ -128,7 +142,9 @@ def _render_form(page: Page, typed: FormData, fault: str = "", field: str = "fil
     )
 
 
-async def _render_import(page: Page, upload: str, offset: int, fault: str = "") -> Response:
+async def _render_import(
+    page: Page, upload: str, offset: int, fault: str = "", typed: FormData | None = None
+) -> Response:
     found = await page.call(cases.get_guide_import, upload, offset, _PAGE_SIZE)
     # in a thread, because comparing a page of services takes a fifth of a second
     differences = await asyncio.to_thread(describe_differences, found["differences"], page.translate)
@@ -146,6 +162,8 @@ async def _render_import(page: Page, upload: str, offset: int, fault: str = "") 
         must_decide=found["status"] == "refused" and any(map(list_open_doubts, reviews)),
         kinds=get_args(Kind),
         url=f"{HERE}/{upload}",
+        supplied=_SUPPLIED,
+        typed=typed or found["always"] | {"columns": found["columns"]},
         next_offset=offset + _PAGE_SIZE,
         fault=fault,
     )

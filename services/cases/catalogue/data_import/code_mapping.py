@@ -46,7 +46,8 @@ class Words:
     def warn_of_unknown(self, row: Row, column: str, text: str) -> None:
         self.report.warn(
             row.line,
-            "{column}: {text!r} is not understood; explain it under `values` in --columns",
+            "{column}: {text!r} is not understood; explain it under `values` in {mapping}",
+            mapping=self.report.name_mapping(),
             column=label_of(column),
             text=text[:40],
         )
@@ -63,7 +64,8 @@ class Words:
                     self.report.warn(
                         row.line,
                         "kind 20 is read as 公共服务; if it is 其他行政权力, as in Guangdong, say so under"
-                        " `values` in --columns",
+                        " `values` in {mapping}",
+                        mapping=self.report.name_mapping(),
                     )
             if "0" in needs and "3" not in needs and plain_code(row["necessity"]).isdigit():
                 del row.cells["necessity"]
@@ -71,5 +73,6 @@ class Words:
                     row.line,
                     "necessity 0 is 必要 in some systems and 非必要 in others, so all these materials"
                     " count as required;"
-                    " explain the codes under `values` in --columns",
+                    " explain the codes under `values` in {mapping}",
+                    mapping=self.report.name_mapping(),
                 )

@@ -200,8 +200,10 @@ class GuideCollector:
             missing = ", ".join(f"{each} ({', '.join(headings_of(each)[:3])})" for each in best.missing(self._mapping))
             self._report.error(
                 best.line,
-                "each of these columns must be there once: {missing}. Supply a value with --set COLUMN=VALUE, or"
-                " explain a heading with --columns",
+                "each of these columns must be there once: {missing}. Supply a value with {defaults}, or"
+                " explain a heading with {mapping}",
+                defaults=self._report.name_defaults(self._report.text("COLUMN=VALUE")),
+                mapping=self._report.name_mapping(),
                 missing=missing,
             )
 
@@ -229,7 +231,7 @@ class GuideCollector:
             for row in guide.rows if column in _DETAILS else [guide.head]:
                 if not row[column]:
                     row.cells[column] = value
-                    self._report.note_reading(row.line, column, "", f"{value} (--set)")
+                    self._report.note_reading(row.line, column, "", f"{value} ({self._report.name_defaults()})")
 
 
 def tables_by_material(guides: Sequence[Guide]) -> set[str]:

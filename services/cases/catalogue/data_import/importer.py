@@ -180,7 +180,8 @@ class ListReader:
             return self._words.read(head, "kind")
         self._report.error(
             head.line,
-            "kind {kind!r}: must be one of {kinds}, or be explained under `values` in --columns",
+            "kind {kind!r}: must be one of {kinds}, or be explained under `values` in {mapping}",
+            mapping=self._report.name_mapping(),
             kind=head["kind"][:80],
             kinds=", ".join(labels("kind").values()),
         )
@@ -199,7 +200,8 @@ class ListReader:
             self._report.error(
                 head.line,
                 "region {region!r} may be {codes}; add it to the directory, or give its code under"
-                " `values` in --columns",
+                " `values` in {mapping}",
+                mapping=self._report.name_mapping(),
                 region=written,
                 codes=", ".join(codes),
             )
@@ -208,7 +210,8 @@ class ListReader:
                 head.line,
                 "region {region!r}: must be 6, 9 or 12 digits (GB/T 2260) or a known name; add it to"
                 " the directory, or give"
-                " its code under `values` in --columns",
+                " its code under `values` in {mapping}",
+                mapping=self._report.name_mapping(),
                 region=written[:80],
             )
         return ""

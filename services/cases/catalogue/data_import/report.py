@@ -45,10 +45,12 @@ class Report:
     """Messages are English templates, which are translated into the operator's `language`.
 
     `directory_warnings` concern no single line. `readings` has the lines of each column, written word and meaning.
-    `reviews` are by the names of their tables. `is_partial` says that hidden rows were left out.
+    `reviews` are by the names of their tables. `is_partial` says that hidden rows were left out. Advice names the
+    fields of the page if the list `is_uploaded`, and else the options of the command.
     """
 
     language: str = "en"
+    is_uploaded: bool = False
     errors: list[tuple[Line, str]] = field(default_factory=list)
     skipped: list[tuple[Line, str]] = field(default_factory=list)
     warnings: dict[str, set[Line]] = field(default_factory=lambda: defaultdict(set))
@@ -62,6 +64,18 @@ class Report:
 
     def text(self, template: str, **values: object) -> str:
         return MESSAGES.translate(template, self.language).format(**values)
+
+    def name_defaults(self, assignment: str = "") -> str:
+        """Return the name of the place where the operator supplies a missing value."""
+        if self.is_uploaded:
+            return self.text("“Supply what the list lacks”")
+        return f"--set {assignment}".strip()
+
+    def name_mapping(self) -> str:
+        """Return the name of the place where the operator explains headings and words."""
+        if self.is_uploaded:
+            return self.text("“Other headings and words”")
+        return "--columns"
 
     def error(self, line: Line, template: str, **values: object) -> None:
         self.errors.append((line, self.text(template, **values)))

@@ -223,7 +223,7 @@ class TableReader:
         if column in CORE or column in NAMES:
             text = folded(text)
         if (explained := self._mapping.explain(column, text)) != text:
-            self._report.note_reading(line, column, text, f"{explained} (--columns)")
+            self._report.note_reading(line, column, text, f"{explained} ({self._report.name_mapping()})")
         if is_none(explained):
             self._report.note_reading(line, column, explained, self._report.text("none"))
             return ""

@@ -86,7 +86,8 @@ def _read(head: Row, which: str, words: Words, notes: list[str]) -> _Limit | Non
     elif found and not written and not head[unit_column]:
         words.report.warn(
             head.line,
-            "{column} has no unit, and is not read; add --set day_unit=工作日 or --set day_unit=自然日",
+            "{column} has no unit, and is not read; supply 工作日 or 自然日 as the unit with {defaults}",
+            defaults=words.report.name_defaults("day_unit=…"),
             column=label_of(column),
         )
     elif text:

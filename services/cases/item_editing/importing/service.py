@@ -27,6 +27,7 @@ from services.cases.rules.validation import field_error
 
 _ROOT: Final = Path(__file__).parents[4]
 _MAX_LIMIT: Final = 500
+_CHANGEABLE: Final = ("refused", "checked", "outdated")
 
 
 class ImportingEntrypoints(CasesBase):
@@ -69,7 +70,7 @@ class ImportingEntrypoints(CasesBase):
         with self.database.transaction() as session:
             store.lock(session)
             found = _load(session, self.actor, upload, 0, 0)
-            if found["status"] not in ("refused", "checked", "outdated") or "findings" not in found["report"]:
+            if found["status"] not in _CHANGEABLE or "findings" not in found["report"]:
                 return
             _require_idle(session)
             offered = {
@@ -80,6 +81,17 @@ class ImportingEntrypoints(CasesBase):
                 if choices.get(doubt["id"]) == option["value"]
             }
             store.restart(session, upload, "checking", self.actor.subject, {"choices": offered})
+        _start_process(upload, self.database.url)
+
+    @rpc
+    def supply_guide_import(self, upload: str, always: dict[str, str], columns: str) -> None:
+        """Check an import again with other defaults and explanations. Do nothing while it runs, or once it is saved."""
+        with self.database.transaction() as session:
+            store.lock(session)
+            if _load(session, self.actor, upload, 0, 0)["status"] not in _CHANGEABLE:
+                return
+            _require_idle(session)
+            store.restart(session, upload, "checking", self.actor.subject, {"always": always, "columns": columns})
         _start_process(upload, self.database.url)
 
 
@@ -104,6 +116,8 @@ def _load(session: Session, actor: Actor, upload: str, offset: int, limit: int) 
         "status": row.status,
         "files": row.options["files"],
         "list_name": row.options.get("list_name", ""),
+        "always": row.options["always"],
+        "columns": row.options["columns"],
         "done": row.done,
         "total": row.total,
         "report": row.report or UploadReport(),

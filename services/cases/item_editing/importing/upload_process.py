@@ -43,7 +43,7 @@ class UploadProcess:
     def run(self) -> None:
         with self._database.transaction() as session:
             job = store.load_job(session, self._upload)
-        report = Report(job.options["language"])
+        report = Report(job.options["language"], is_uploaded=True)
         threading.Thread(target=self._send_heartbeats).start()
         try:
             self._import(job, report)
@@ -58,7 +58,7 @@ class UploadProcess:
         with self._database.transaction() as session:
             catalogue = cache.load(session)
         options: UploadOptions = job.options
-        columns = Path("--columns") if options["columns"] else None
+        columns = Path(report.name_mapping()) if options["columns"] else None
         mapping = read_mapping(columns, options["always"], report, options["columns"].encode())
         mapping = replace(mapping, choices=options.get("choices"))
         files = zip(options["files"], _unpack(job.content), strict=True)

@@ -47,7 +47,11 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
     skipped = checked.plan.skipped
     for code, reason in skipped.items():
         if reason == publishing.MISSING_LIMIT:
-            report.skip(read.lines[code], "it was opened, and this list lacks its time limits; supply them with --set")
+            report.skip(
+                read.lines[code],
+                "it was opened, and this list lacks its time limits; supply them with {defaults}",
+                defaults=report.name_defaults(),
+            )
         elif is_preview:
             report.skip(read.lines[code], "{code} was edited or withdrawn here, and stays as it is", code=code)
     before = {item.code: item.description for item in checked.catalogue.all()}
@@ -113,9 +117,9 @@ def _warn_of_gaps(report: Report, line: Line, source: Source, before: Descriptio
         for key in missing_to_open(source):
             report.warn(
                 line,
-                "cannot be opened without {column}; correct the list, or add --set {key}=…",
+                "cannot be opened without {column}; correct the list, or supply it with {defaults}",
                 column=label_of(key),
-                key=key,
+                defaults=report.name_defaults(f"{key}=…"),
             )
     elif before.get("documents"):
         report.warn(line, "this list has no materials for a service that had some; import all its tables together")

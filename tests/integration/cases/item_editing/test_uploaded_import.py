@@ -123,6 +123,39 @@ def test_the_page_asks_about_hidden_rows_and_their_services_are_not_gone(uploads
         uploads.replica.call("decide_guide_import", upload_id, {}, actor=replace(OPERATOR, roles=("officer",)))
 
 
+@pytest.mark.parametrize("language", ["zh-Hans", "en"])
+def test_what_a_list_lacks_is_supplied_on_the_page_that_says_so(uploads, language):
+    pages = staff_client(uploads.replica, None, ("operator",))
+    headers = HEADERS | {"Accept-Language": language}
+    t = CATALOGUES[language]
+    files = {"files": ("list.csv", "事项名称,事项类型,承诺办结时限\n养犬登记,办证,5\n".encode())}
+    url = pages.post("/operator/imports", files=files, headers=headers).headers["location"]
+    upload = url.rpartition("/")[2]
+
+    def supply(**typed):
+        assert pages.post(f"{url}/defaults", data=typed, headers=headers).status_code == 303
+        page = pages.get(url, headers=headers).text
+        assert "--set" not in page
+        assert "--columns" not in page
+        return page
+
+    def read_remarks():
+        return " ".join(remark["text"] for remark in uploads.read(upload)["report"]["findings"]["remarks"])
+
+    assert 'name="region"' in pages.get(url, headers=headers).text
+    assert t("guide-import.supply") in read_remarks()
+    defaults = uploads.always | {"region": "511602"}
+    assert f'value="{defaults["department"]}"' in supply(**defaults)
+    assert t("guide-import.columns") in read_remarks()
+    assert "values: [" in supply(**defaults, columns="values: [")
+    supply(**defaults, columns="values: {kind: {办证: 行政许可}}")
+    assert uploads.confirm(upload, uploads.read(upload)["report"]["digest"]) == "saved"
+    assert 'name="region"' not in supply()
+    assert uploads.read(upload)["status"] == "saved"
+    with pytest.raises(NotPermitted):
+        uploads.replica.call("supply_guide_import", upload, {}, "", actor=replace(OPERATOR, roles=("officer",)))
+
+
 def test_the_page_names_a_list(uploads):
     pages = staff_client(uploads.replica, None, ("operator",))
 

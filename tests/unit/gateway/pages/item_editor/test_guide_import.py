@@ -24,6 +24,8 @@ def preview(report, differences=(), status="checked") -> str:
         "status": status,
         "files": ["list.csv"],
         "list_name": "",
+        "always": {},
+        "columns": "",
         "done": 0,
         "total": 0,
         "differences": list(differences),
