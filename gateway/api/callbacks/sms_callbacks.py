@@ -93,7 +93,7 @@ def _code(value: object) -> str:
 def _reply_of_tencent(payload: dict[str, Any]) -> Reply | None:
     """Read a reply that Tencent Cloud passes on: https://cloud.tencent.com/document/product/382/5809"""
     at = payload.get("time")
-    if not isinstance(at, int) or not 0 < at < _MAX_TIMESTAMP:
+    if type(at) is not int or not 0 < at < _MAX_TIMESTAMP or not isinstance(payload.get("text", ""), str):
         return None
     number = f"+{payload.get('nationcode', '')}{payload.get('mobile', '')}"
     return Reply("sms", "tencent", number[:_MAX_LENGTH], str(payload.get("text", "")), datetime.fromtimestamp(at, UTC))
@@ -101,6 +101,8 @@ def _reply_of_tencent(payload: dict[str, Any]) -> Reply | None:
 
 def _reply_of_aliyun(payload: dict[str, Any]) -> Reply | None:
     """Read a reply that Alibaba Cloud passes on: https://help.aliyun.com/zh/sms/developer-reference/smsup-http"""
+    if not isinstance(payload.get("content", ""), str):
+        return None
     try:
         at = datetime.strptime(str(payload.get("send_time")), "%Y-%m-%d %H:%M:%S").replace(tzinfo=_BEIJING)
     except ValueError:

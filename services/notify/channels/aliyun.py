@@ -24,8 +24,18 @@ from chassis.config.settings import BaseUrl, ProcessSettings
 from chassis.util import clock
 from services.notify.channels.aliyun_signature import query_string, signed_headers
 from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
-from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable, Unexplained
-from services.notify.channels.http_errors import classify_http_error
+from services.notify.channels.base import (
+    Deferred,
+    Message,
+    NotSent,
+    Refused,
+    TextRefused,
+    Unanswered,
+    Unavailable,
+    Unexplained,
+)
+from services.notify.channels.http_errors import classify_http_error, classify_status
+from services.notify.channels.response_values import find_id
 from services.notify.rendering import CODE, NOTICE, RECOVERY
 
 
@@ -137,7 +147,7 @@ _OF_SIGNATURES = ("isv.SMS_SIGN", "isv.SIGN_")
 
 _OF_THE_ACCOUNT = (
     *_OF_SIGNATURES,
-    "isp.",
+    "isp.RAM_PERMISSION_DENY",
     "isv.ACCOUNT_",
     "isv.AMOUNT_NOT_ENOUGH",
     "isv.DAY_LIMIT_CONTROL",
@@ -146,7 +156,6 @@ _OF_THE_ACCOUNT = (
     "isv.OUT_OF_SERVICE",
     "isv.PRODUCT_UN",
     "Forbidden",
-    "InternalError",
     "InvalidAccessKeyId",
     "InvalidTimeStamp",
     "ServiceUnavailable",
@@ -155,6 +164,11 @@ _OF_THE_ACCOUNT = (
 )
 """The prefixes of error codes that concern our account, its money or quota, or the provider. Further messages would
 fail, too."""
+
+
+_INTERNAL = ("isp.", "InternalError", "UnknownError")
+"""The prefixes of the provider's own errors, such as `isp.SYSTEM_ERROR`. They do not say whether the message was
+sent."""
 
 
 class Aliyun:
@@ -189,9 +203,9 @@ class Aliyun:
         if names := (approved.variable,) if approved.variable else _VARIABLES.get(message.template):
             parameters["TemplateParam"] = json.dumps(dict(zip(names, approved.values, strict=False)))
         response = await self._call("SendSms", parameters)
-        code = str(response.get("Code"))
+        code = response["Code"]
         if code == "OK":
-            return str(response.get("BizId") or "") or None
+            return find_id(response, "BizId")
         if is_abroad(message) and code.startswith(_OF_SIGNATURES) and code not in _TEXT_REFUSED:
             # a signature may be valid only in the mainland; this must not stop the messages to all other numbers
             raise Refused(code)
@@ -227,9 +241,12 @@ class Aliyun:
             raise classify_http_error(error) from None
         try:
             # a refused request has a status of 4xx, and says why in the same way
-            return dict(response.json())
-        except (ValueError, TypeError):
-            raise Unavailable(f"HTTP {response.status_code}") from None
+            content = response.json()
+        except ValueError:
+            content = None
+        if not isinstance(content, dict) or not isinstance(content.get("Code"), str):
+            raise classify_status(response.status_code)
+        return content
 
 
 def _failure(code: str) -> NotSent:
@@ -241,4 +258,6 @@ def _failure(code: str) -> NotSent:
         return TextRefused(code)
     if code.startswith(_OF_THE_ACCOUNT):
         return Unavailable(code)
+    if code.startswith(_INTERNAL):
+        return Unanswered(code)
     return Unexplained(code)

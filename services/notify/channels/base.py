@@ -117,6 +117,11 @@ class DailyLimitReached(Deferred):
         super().__init__("daily-limit", seconds)
 
 
+class QueueFull(Deferred):
+    """Raised when a provider's queue is full, and it does not say whose: this recipient's, or that of all. Another
+    provider may take the message. Only several recipients in a row show an outage."""
+
+
 class Underway(Deferred):
     """Raised when sending takes several steps, and the provider has done one of them. The next attempt continues from
     `reference` after `seconds`."""
@@ -137,7 +142,8 @@ class Interrupted(NotSent):
 
 
 class Unanswered(Interrupted):
-    """Raised when a provider has received the whole message and did not respond. It has probably sent the message."""
+    """Raised when a provider has received the message, and it is not known whether it has sent it: there is no
+    response, an unreadable one, or an error that may have come after the sending. Each retry may be a further copy."""
 
 
 class Unexplained(Interrupted):

@@ -21,7 +21,9 @@ from pydantic import Field, SecretStr, field_validator
 
 from chassis.config.settings import ProcessSettings
 from chassis.util import clock
-from services.notify.channels.base import Deferred, Message, NotSent, Refused
+from services.notify.channels.base import Deferred, Message, NotSent, Refused, Unanswered
+from services.notify.channels.http_errors import NOT_SENT, is_turned_away
+from services.notify.channels.response_values import UNREADABLE, read_integer
 
 _MAX_CHARACTERS = 600
 """How many characters a message has at most. WeCom accepts 2,048 bytes, and a Chinese character has three."""
@@ -90,10 +92,12 @@ class Robots:
         body, url = _body(robot, text, url, secret, int(self._now()))
         try:
             response = await self._http.post(url, json=body)
-            code = _code_of(response)
-        except (httpx2.HTTPError, ValueError, TypeError, AttributeError) as error:
-            # one robot that does not respond says nothing about the others
+        except NOT_SENT as error:
+            # one robot that is unreachable says nothing about the others
             raise Deferred(type(error).__name__) from error
+        except httpx2.HTTPError as error:
+            raise Unanswered(type(error).__name__) from error
+        code = _code_of(response)
         if code or not response.is_success:
             raise _failure(robot, response, code)
 
@@ -132,12 +136,12 @@ def _code_of(response: httpx2.Response) -> int:
     """Return the error code in the body of a robot's response, or 0 if there is no error. The HTTP status does not show
     it. The response of a proxy may have no code, and then its status counts."""
     try:
-        content: dict[str, Any] = response.json()
-        return int(content.get("errcode", content.get("code", 0)))
-    except (ValueError, TypeError, AttributeError):
+        content = response.json()
+        return read_integer(content, "errcode" if "errcode" in content else "code", 0)
+    except (ValueError, TypeError, Unanswered):
         if not response.is_success:
             return 0
-        raise
+        raise Unanswered(UNREADABLE) from None
 
 
 def _failure(robot: str, response: httpx2.Response, code: int) -> NotSent:
@@ -146,6 +150,8 @@ def _failure(robot: str, response: httpx2.Response, code: int) -> NotSent:
     seconds = _RATE_LIMITED[robot].get(code)
     if seconds or status == httpx2.codes.TOO_MANY_REQUESTS:
         return Deferred(reason, _reset_of(response) or seconds)
+    if not code and not is_turned_away(status):
+        return Unanswered(reason)
     return Deferred(reason) if code in _BUSY or status >= 500 else Refused(reason)
 
 

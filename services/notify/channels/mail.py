@@ -233,6 +233,9 @@ def deliver(smtp: SmtpConnection, sender: str, recipient: str, mail: bytes) -> N
         # the server refuses us, whatever the mail is
         raise Unavailable(f"greeting {error.smtp_code}") from error
     except smtplib.SMTPResponseException as error:
+        if smtp.has_mail and not 400 <= error.smtp_code < 600:
+            # a garbled reply to the whole mail is no refusal
+            raise Unanswered(str(error.smtp_code)) from error
         raise classify_response(error.smtp_code, error.smtp_error) from error
     except smtplib.SMTPNotSupportedError as error:
         # the address is outside ASCII and the server has no SMTPUTF8 (RFC 6531)

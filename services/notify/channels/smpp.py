@@ -18,7 +18,16 @@ from pydantic import Field, SecretStr
 from chassis.config.settings import ProcessSettings
 from chassis.net.tls_default import is_tls_default
 from services.notify.channels import smpp_receipts
-from services.notify.channels.base import Message, NotSent, Receipt, Refused, Unanswered, Unavailable, Unexplained
+from services.notify.channels.base import (
+    Message,
+    NotSent,
+    QueueFull,
+    Receipt,
+    Refused,
+    Unanswered,
+    Unavailable,
+    Unexplained,
+)
 from services.notify.channels.smpp_receipt_matching import ReceiptMatcher
 from services.notify.channels.smpp_replies import ReplyJoiner
 from services.notify.channels.sms_segments import joining_header, split
@@ -91,9 +100,12 @@ _NUMBER_REFUSED = (0x01, 0x0B, 0x50, 0x51)
 """Error codes that concern only this message, because of its length or its phone number: `ESME_RINVMSGLEN`,
 `ESME_RINVDSTADR`, `ESME_RINVDSTTON`, `ESME_RINVDSTNPI`."""
 
-_UNAVAILABLE = (0x04, 0x05, 0x0A, 0x0D, 0x0E, 0x0F, 0x14, 0x48, 0x49, 0x53, 0x58)
+_UNAVAILABLE = (0x04, 0x05, 0x0A, 0x0D, 0x0E, 0x0F, 0x48, 0x49, 0x53, 0x58)
 """Error codes that concern all messages. They are about our connection, account or sender, or mean that we send too
-many messages: `ESME_RMSGQFUL` and `ESME_RTHROTTLED`."""
+many messages: `ESME_RTHROTTLED`."""
+
+_QUEUE_FULL = 0x14
+"""`ESME_RMSGQFUL`. Many SMSCs have a queue for each recipient, which fills while the phone is switched off."""
 
 
 class Smpp:
@@ -129,7 +141,13 @@ class Smpp:
         reference = None
         for number, part in enumerate(parts, 1):
             header = joining_header(shared, len(parts), number) if len(parts) > 1 else b""
-            reference = await self._submit(message.address, coding, header, part, number == len(parts))
+            try:
+                reference = await self._submit(message.address, coding, header, part, number == len(parts))
+            except NotSent as error:
+                if number == 1 or isinstance(error, Refused):
+                    raise
+                # the earlier parts are on their way, and each retry sends them again
+                raise Unanswered(error.reason) from error
         return reference
 
     def start(self) -> None:
@@ -237,6 +255,8 @@ def _failure(status: int) -> NotSent:
     code = f"0x{status:02X}"
     if status in _NUMBER_REFUSED:
         return Refused(code)
+    if status == _QUEUE_FULL:
+        return QueueFull(code)
     if status in _UNAVAILABLE:
         return Unavailable(code)
     # an SMSC may have codes of its own for errors that others have about the number or the text

@@ -23,8 +23,18 @@ from pydantic import Field, SecretStr
 from chassis.config.settings import BaseUrl, ProcessSettings
 from chassis.util import clock
 from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
-from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable, Unexplained
+from services.notify.channels.base import (
+    Deferred,
+    Message,
+    NotSent,
+    Refused,
+    TextRefused,
+    Unanswered,
+    Unavailable,
+    Unexplained,
+)
 from services.notify.channels.http_errors import classify_http_error
+from services.notify.channels.response_values import UNREADABLE, find_id, read_text
 from services.notify.channels.tencent_signature import CONTENT_TYPE, authorization
 
 
@@ -170,10 +180,14 @@ _OF_THE_ACCOUNT = (
     "InvalidParameterValue.SdkAppIdNotExist",
     "InternalError.RequestTimeException",
     "InternalError.Sig",
-    "InternalError.Timeout",
 )
 """The prefixes of error codes that concern our account, its money or quota, or the provider. Further messages would
 fail, too."""
+
+
+_INTERNAL = "InternalError"
+"""The prefix of the provider's own errors, such as `InternalError.Timeout`. Except for those about our account, they do
+not say whether the message was sent."""
 
 
 class Tencent:
@@ -209,13 +223,15 @@ class Tencent:
         }
         response = await self._call("SendSms", json.dumps(body).encode())
         if "Error" in response:
-            raise _failure(str(response["Error"].get("Code")))
+            raise _failure(read_text(response["Error"], "Code"))
         # there is one number, so there is one status
-        status = response["SendStatusSet"][0]
-        code = str(status["Code"])
+        statuses = response.get("SendStatusSet")
+        if not isinstance(statuses, list) or not statuses:
+            raise Unanswered(UNREADABLE)
+        code = read_text(statuses[0], "Code")
         if code == "Ok":
-            return str(status.get("SerialNo") or "") or None
-        if is_abroad(message) and code not in (*_LATER, *_TEXT_REFUSED):
+            return find_id(statuses[0], "SerialNo")
+        if is_abroad(message) and code not in (*_LATER, *_TEXT_REFUSED) and not code.startswith(_INTERNAL):
             # limits for foreign numbers must not stop the messages to all other numbers
             raise Refused(code)
         raise _failure(code)
@@ -251,11 +267,13 @@ class Tencent:
         }
         try:
             http_response = await self._http.post(f"{settings.sms_url}/", content=payload, headers=headers)
-            response: dict[str, Any] = http_response.raise_for_status().json()["Response"]
+            response = http_response.raise_for_status().json()["Response"]
         except httpx2.HTTPError as error:
             raise classify_http_error(error) from error
         except (ValueError, KeyError, TypeError) as error:
-            raise Unavailable(type(error).__name__) from error
+            raise Unanswered(UNREADABLE) from error
+        if not isinstance(response, dict):
+            raise Unanswered(UNREADABLE)
         return response
 
 
@@ -270,4 +288,6 @@ def _failure(code: str) -> NotSent:
         return TextRefused(code)
     if code.startswith(_OF_THE_ACCOUNT):
         return Unavailable(code)
+    if code.startswith(_INTERNAL):
+        return Unanswered(code)
     return Unexplained(code)

@@ -22,7 +22,8 @@ from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.settings import OutboundSettings
 from chassis.webhooks.ssrf_guard import Networks, Resolver, UrlRefused
-from services.notify.channels.base import Deferred, Interrupted, Message, NobodyThere, NotSent, Refused
+from services.notify.channels.base import Deferred, Interrupted, Message, NobodyThere, NotSent, Refused, Unanswered
+from services.notify.channels.http_errors import is_turned_away
 from services.notify.channels.web_push_request import TTL_SECONDS, Signer, public_key_of
 from services.notify.domain import PUSH
 from services.notify.gateway_api_client import ApiUnavailable
@@ -148,6 +149,8 @@ def _read(result: Result) -> NotSent | None:
         return Interrupted(str(status))
     if status == HTTPStatus.TOO_MANY_REQUESTS:
         return Deferred(str(status), max(result.retry_after, _MIN_RETRY_SECONDS) if result.retry_after else None)
+    if not is_turned_away(status):
+        return Unanswered(str(status))
     return Deferred(str(status)) if status >= HTTPStatus.INTERNAL_SERVER_ERROR else Refused(str(status))
 
 
@@ -157,6 +160,8 @@ def _expires_in(message: Message) -> int | None:
 
 
 def _of_error(error: str) -> NotSent:
+    if error in ("timeout", "protocol", "connection-lost"):
+        return Unanswered(error)
     return Refused(error) if error == "address-refused" else Deferred(error)
 
 
@@ -168,7 +173,7 @@ def _verdict(results: Collection[NotSent], created_at: datetime) -> NotSent:
     """Return the one error that stands for the errors of all browsers of a person. An error after which we try again
     counts more than a final one. If the push services asked for pauses, the shortest one counts."""
     until = created_at + timedelta(seconds=TTL_SECONDS) - clock.now()
-    for kind in (Deferred, Interrupted, Refused):
+    for kind in (Unanswered, Deferred, Interrupted, Refused):
         found = [result for result in results if isinstance(result, kind) and not _is_gone(result)]
         if not found:
             continue

@@ -8,9 +8,20 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable, Unexplained
-from services.notify.channels.wechat_account import OF_THE_ACCOUNT, WechatAccount, WechatAccountSettings
-from services.notify.domain import CHANNELS, WECHAT
+from services.notify.channels.base import (
+    Deferred,
+    Message,
+    NotSent,
+    Refused,
+    TextRefused,
+    Unanswered,
+    Unavailable,
+    Unexplained,
+)
+from services.notify.channels.response_values import find_id, read_integer
+from services.notify.channels.wechat_account import OF_THE_ACCOUNT, NoAnswer, WechatAccount, WechatAccountSettings
+from services.notify.channels.wechat_fields import NO_VALUE, fit_value
+from services.notify.domain import WECHAT
 
 _IN_REVIEW = 40252
 """WeChat has picked the message for review, and delivers it by itself if it passes. So it counts as sent."""
@@ -55,21 +66,24 @@ class Wechat:
         """Send a message to the person with this OpenID. Return WeChat's id of the message. The message opens the link
         in `message.text` when it is touched."""
         template, *fields = self.template_of(message).split()
-        subject = message.text.subject[: CHANNELS[WECHAT].max_characters]
-        values = {"subject": subject, "number": (*message.values, "-")[0]}
+        values = {"subject": message.text.subject, "number": (*message.values, NO_VALUE)[0]}
         names = dict(field.split("=", 1) for field in fields)
         body = {
             "touser": message.address,
             "template_id": template,
             "url": message.text.body,
             "client_msg_id": message.id,
-            "data": {there: {"value": values[here]} for here, there in names.items()},
+            "data": {there: {"value": fit_value(there, values[here])} for here, there in names.items()},
         }
-        response = await self._account.post("/cgi-bin/message/template/send", body)
-        code = int(response.get("errcode", 0))
+        try:
+            response = await self._account.post("/cgi-bin/message/template/send", body)
+        except NoAnswer as error:
+            # WeChat drops a repeated `client_msg_id` for only ten minutes
+            raise Unanswered(error.reason) from error
+        code = read_integer(response, "errcode")
         if code not in (0, _IN_REVIEW):
             raise _failure(code)
-        return str(response["msgid"]) if "msgid" in response else None
+        return find_id(response, "msgid")
 
     def template_of(self, message: Message) -> str:
         """Return the template for this message together with the names of its fields, because WeChat may refuse

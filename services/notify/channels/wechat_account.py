@@ -13,8 +13,8 @@ import httpx2
 from pydantic import Field, SecretStr
 
 from chassis.config.settings import BaseUrl, ProcessSettings
-from services.notify.channels.base import Unavailable
-from services.notify.channels.http_errors import NOT_SENT
+from services.notify.channels.base import Unanswered, Unavailable
+from services.notify.channels.http_errors import classify_http_error
 
 _OLD_TOKEN = (40001, 40014, 42001)
 
@@ -76,11 +76,17 @@ class WechatAccount:
             if is_refused or time.monotonic() > self._token_until:
                 settings = self._settings
                 account = {"appid": settings.wechat_app_id, "secret": settings.wechat_app_secret.get_secret_value()}
-                response = await self._call("/cgi-bin/stable_token", json={"grant_type": "client_credential"} | account)
-                if "access_token" not in response:
+                body = {"grant_type": "client_credential"} | account
+                try:
+                    response = await self._call("/cgi-bin/stable_token", json=body)
+                except NoAnswer as error:
+                    # the request that needs the token was not made
+                    raise Unavailable(error.reason) from error
+                token, seconds = response.get("access_token"), response.get("expires_in", 0)
+                if not isinstance(token, str) or type(seconds) is not int:
                     raise Unavailable(str(response.get("errcode", "token")))
-                self._token = str(response["access_token"])
-                self._token_until = time.monotonic() + int(response.get("expires_in", 0)) - _EARLY_SECONDS
+                self._token = token
+                self._token_until = time.monotonic() + seconds - _EARLY_SECONDS
             return self._token
 
     async def _call(
@@ -90,9 +96,12 @@ class WechatAccount:
         try:
             response = await self._http.post(f"{self._settings.wechat_url}{path}", params=params, **sent)
             content = response.raise_for_status().json()
-        except NOT_SENT as error:
-            raise Unavailable(type(error).__name__) from error
-        except (httpx2.HTTPError, ValueError) as error:
+        except httpx2.HTTPError as error:
+            failure = classify_http_error(error)
+            if isinstance(failure, Unanswered):
+                raise NoAnswer(failure.reason) from error
+            raise failure from error
+        except ValueError as error:
             raise NoAnswer(type(error).__name__) from error
         if not isinstance(content, dict):
             raise NoAnswer("nonsense")

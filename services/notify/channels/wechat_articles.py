@@ -25,6 +25,7 @@ from services.notify.channels.base import (
     Unavailable,
     Underway,
 )
+from services.notify.channels.response_values import read_integer
 from services.notify.channels.wechat_account import OF_THE_ACCOUNT, NoAnswer, WechatAccount
 from services.notify.channels.wechat_picture_conversion import as_small_jpeg
 
@@ -140,7 +141,7 @@ class Articles:
 
     async def _require_published(self, task: str) -> str:
         found = _checked(await self._account.post("/cgi-bin/freepublish/get", {"publish_id": task}))
-        status = int(found["publish_status"])
+        status = read_integer(found, "publish_status")
         if status == _RUNNING:
             raise Underway(f"publishing {task}", POLL_SECONDS)
         if status != _PUBLISHED:
@@ -168,7 +169,7 @@ class Articles:
         response = _checked(await self._account.post(path, {"offset": 0, "count": 20, "no_content": 1}))
         for item in response.get("item", ()):
             if any(
-                each.get("content_source_url") == link and not each.get("is_deleted")
+                each.get("content_source_url") == link and each.get("is_deleted") is not True
                 for each in item["content"]["news_item"]
             ):
                 return dict(item)
@@ -182,7 +183,7 @@ class Articles:
 
 
 def _checked(response: dict[str, Any]) -> dict[str, Any]:
-    code = int(response.get("errcode", 0))
+    code = read_integer(response, "errcode", 0)
     if code:
         raise _failure(code)
     return response

@@ -14,6 +14,7 @@ from pydantic import Field, SecretStr
 from chassis.config.settings import BaseUrl, ProcessSettings
 from services.notify.channels.base import Deferred, Interrupted, Message, NotSent, Refused, Unavailable
 from services.notify.channels.http_errors import NOT_SENT
+from services.notify.channels.response_values import read_integer, read_text
 
 MAX_TITLE: Final = 110
 """How many characters of a bulletin's title are posted at most. A post has 140 characters, and the link takes some of
@@ -63,12 +64,13 @@ class Weibo:
         title = message.text.subject.replace("#", "＃")
         title = title if len(title) <= MAX_TITLE else f"{title[: MAX_TITLE - 1]}…"
         response = await self._share(f"{title} {message.article.link}")
-        code = int(response.get("error_code", 0))
+        code = read_integer(response, "error_code", 0)
         if code in (_ALREADY_THERE, _THERE_SOON):
             return "-"
         if code:
             raise _failure(code)
-        return f"{response['idstr']} https://m.weibo.cn/status/{response['idstr']}"
+        post_id = read_text(response, "idstr")
+        return f"{post_id} https://m.weibo.cn/status/{post_id}"
 
     async def close(self) -> None:
         await self._http.aclose()

@@ -17,6 +17,7 @@ from services.notify.channels.base import (
     Message,
     NotSent,
     Provider,
+    QueueFull,
     Refused,
     TextRefused,
     Unanswered,
@@ -158,7 +159,7 @@ class Route:
     def _shows_outage(self, name: str, message: Message, error: NotSent) -> bool:
         """Whether an error shows that a provider is down, so that it gets no messages for a while. A single interrupted
         message does not show it, because the message may be the cause. Several in a row do."""
-        if isinstance(error, Interrupted):
+        if isinstance(error, Interrupted | QueueFull):
             addresses = self._interrupted[name]
             addresses.add(message.address)
             is_known = isinstance(error, AccountRefused) and self.states[name].failures > 0
@@ -176,7 +177,7 @@ class Route:
 
 
 def _may_try_next_provider(error: NotSent, is_urgent: bool) -> bool:
-    if isinstance(error, Unexplained):
+    if isinstance(error, Unexplained | QueueFull):
         return True
     if isinstance(error, Unanswered):
         # people would rather get a code twice than wait
@@ -194,8 +195,8 @@ def _verdict(errors: Sequence[NotSent]) -> NotSent:
         return silent
     if isinstance(errors[-1], Deferred | Interrupted) and not isinstance(errors[-1], DailyLimitReached):
         return errors[-1]
-    if unexplained := next((error for error in errors if isinstance(error, Unexplained)), None):
-        return unexplained
+    if passing := next((error for error in errors if isinstance(error, Unexplained | QueueFull)), None):
+        return passing
     if reached := next((error for error in errors if isinstance(error, DailyLimitReached)), None):
         # a provider that is down may be back long before tomorrow
         down = next((error for error in errors if isinstance(error, Unavailable)), None)

@@ -27,7 +27,7 @@ PAUSE_SECONDS = 60.0
 BEHIND_CODE_SECONDS = 5.0
 
 MAX_UNANSWERED = 3
-"""How many attempts may end without a response from the provider. After that, the message fails."""
+"""How many attempts may leave it open whether the provider has sent the message. After that, the message fails."""
 
 MAX_UNEXPLAINED_ATTEMPTS = 5
 """How often a message is tried that a provider refuses with a code that we do not know. After that, it fails."""
@@ -40,6 +40,7 @@ _WORDS = {
     "TextRefused": TEXT_REFUSED,
     "Deferred": "deferred",
     "DailyLimitReached": "deferred",
+    "QueueFull": "deferred",
     "Underway": "underway",
     "Interrupted": "interrupted",
     "Unexplained": "interrupted",

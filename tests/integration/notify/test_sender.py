@@ -21,6 +21,7 @@ from services.notify.channels.base import (
     Interrupted,
     Message,
     NotSent,
+    QueueFull,
     Refused,
     Unanswered,
     Unavailable,
@@ -498,6 +499,23 @@ def test_the_retries_of_one_message_end_and_hold_back_nobody_else(post, error, a
 
 def test_after_an_unknown_code_the_next_provider_takes_the_message(post):
     providers = [ScriptedProvider("first", Unexplained("99999")), ScriptedProvider("second")]
+    post.add("wang")
+    post.send(post.sender({"mail": providers}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")}))
+    assert post.rows()["wang"].provider == "second"
+
+
+def test_one_recipients_full_queue_is_no_outage_and_its_retries_end(post):
+    full = ScriptedProvider("full", QueueFull("0x14"))
+    sender = post.sender({"mail": [full]}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")})
+    post.add("wang")
+    for _ in range(14):
+        post.send(sender)
+        post.pass_minutes(600)
+    assert (full.call_counts, post.row("wang").status) == (11, "failed")
+
+
+def test_after_a_full_queue_the_next_provider_takes_the_message(post):
+    providers = [ScriptedProvider("first", QueueFull("0x14")), ScriptedProvider("second")]
     post.add("wang")
     post.send(post.sender({"mail": providers}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")}))
     assert post.rows()["wang"].provider == "second"

@@ -87,6 +87,9 @@ class Account:
     def send(self, body: dict[str, Any]) -> dict[str, Any]:
         if body["touser"] not in self.followers:
             return {"errcode": 40003, "errmsg": "invalid openid"}
+        for name, field in body["data"].items():
+            if not re.fullmatch(_FIELDS[name.rstrip("0123456789")], field["value"]):
+                return {"errcode": 47003, "errmsg": f"argument invalid! data.{name}.value invalid"}
         self.sent.append(body)
         return {"errcode": 0, "errmsg": "ok", "msgid": 200_000_000 + len(self.sent)}
 
@@ -166,6 +169,22 @@ def _listed(name: str, found: dict[str, dict[str, Any]]) -> dict[str, Any]:
     return {"total_count": len(found), "item_count": len(items[:20]), "item": items[:20]}
 
 
+_FIELDS = {
+    "thing": ".{1,20}",
+    "const": ".{1,20}",
+    "keyword": ".{1,20}",
+    "character_string": "[!-~]{1,32}",
+    "letter": "[A-Za-z]{1,32}",
+    "number": "[0-9.]{1,32}",
+    "symbol": r"\W{1,5}",
+    "name": r"\D{1,10}|[ -/:-~]{1,20}",
+    "phrase": "[一-鿿]{1,5}",
+    "time": "[0-9年月日:~ -]+",
+    "date": "[0-9年月日:~ -]+",
+    "amount": r"\D?[0-9]{1,10}(\.[0-9]+)?元?",
+    "phone_number": "[0-9+-]{1,17}",
+    "car_number": r"\w{1,8}",
+}
 _UPLOADS = ("/cgi-bin/material/add_material", "/cgi-bin/media/uploadimg")
 _METHODS = {
     "/cgi-bin/message/template/send": "send",

@@ -9,8 +9,18 @@ import httpx2
 import pytest
 
 from cli.local.fakes import sms_provider
+from services.notify.channels.aliyun import Aliyun
 from services.notify.channels.approved_sms_templates import Approved, approved_for
-from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable, Unexplained
+from services.notify.channels.base import (
+    Deferred,
+    Message,
+    NotSent,
+    Refused,
+    TextRefused,
+    Unanswered,
+    Unavailable,
+    Unexplained,
+)
 from services.notify.channels.tencent import Tencent
 from services.notify.channels.tencent_signature import authorization
 from services.notify.rendering import Text
@@ -185,3 +195,45 @@ def test_only_account_wide_errors_pause_all_messages(
     with pytest.raises(NotSent) as refusal:
         asyncio.run(send())
     assert (type(refusal.value), refusal.value.seconds) == (expected_error, seconds)
+
+
+@pytest.mark.parametrize("address", ["+8613800000001", "+85290000001"])
+@pytest.mark.parametrize(
+    ("provider_class", "status", "body", "expected_error"),
+    [
+        (Tencent, 200, {"Response": {"Error": {"Code": "InternalError.Timeout"}}}, Unanswered),
+        (Tencent, 200, {"Response": {"SendStatusSet": [{"Code": "InternalError.Timeout"}]}}, Unanswered),
+        (Tencent, 200, {"Response": {"Error": {"Code": "InternalError.SendAndRecvFail"}}}, Unanswered),
+        (Tencent, 200, {"Response": {"SendStatusSet": []}}, Unanswered),
+        (Tencent, 200, {"Response": {"SendStatusSet": [{"Code": True}]}}, Unanswered),
+        (Tencent, 200, "<html>", Unanswered),
+        (Tencent, 504, "", Unanswered),
+        (Tencent, 503, "", Unavailable),
+        (Tencent, 200, {"Response": {"Error": {"Code": "InternalError.SigVerificationFail"}}}, Unavailable),
+        (Aliyun, 200, {"Code": "isp.SYSTEM_ERROR"}, Unanswered),
+        (Aliyun, 500, {"Code": "InternalError"}, Unanswered),
+        (Aliyun, 200, {"Code": 0}, Unanswered),
+        (Aliyun, 502, "", Unanswered),
+        (Aliyun, 404, "", Unavailable),
+        (Aliyun, 200, {"Code": "isp.RAM_PERMISSION_DENY"}, Unavailable),
+    ],
+)
+def test_only_a_response_that_rules_out_the_sending_is_an_outage(
+    monkeypatch: pytest.MonkeyPatch,
+    address: str,
+    provider_class: type[Tencent | Aliyun],
+    status: int,
+    body: object,
+    expected_error: type[NotSent],
+) -> None:
+    """Outages are retried without a limit, so each of them could be a further copy."""
+    names = ("SMS", "SMS_ABROAD", "ALIYUN", "ALIYUN_ABROAD")
+    configuration = settings(monkeypatch, **{f"ONEHALL_{name}_NEWS_TEMPLATES": "en=3" for name in names})
+
+    async def send() -> None:
+        transport = httpx2.MockTransport(lambda request: httpx2.Response(status, json=body))
+        async with httpx2.AsyncClient(transport=transport) as http:
+            await provider_class(configuration, http).send(message("en", address))
+
+    with pytest.raises(expected_error):
+        asyncio.run(send())

@@ -11,7 +11,7 @@ import httpx2
 import pytest
 from pydantic import ValidationError
 
-from services.notify.channels.base import Deferred, Message, Refused
+from services.notify.channels.base import Deferred, Message, Refused, Unanswered
 from services.notify.channels.chat_bots import Robots, RobotSettings
 from services.notify.rendering import Text
 from tests.support.fakes.json_server import JsonServer
@@ -171,8 +171,8 @@ def test_a_wrong_secret_is_refused_for_good(chat, path):
 
 
 @pytest.mark.parametrize("path", ["/broken", "/nonsense"])
-def test_malformed_response_is_retried(chat, path):
-    with pytest.raises(Deferred):
+def test_after_a_malformed_response_the_message_may_have_been_sent(chat, path):
+    with pytest.raises(Unanswered):
         send(chat, path)
 
 

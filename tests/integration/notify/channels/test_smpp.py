@@ -21,7 +21,7 @@ from chassis.db.database import Database
 from onehall.contracts.errors import ServiceUnavailable
 from services.notify import store
 from services.notify.channels import smpp
-from services.notify.channels.base import Interrupted, Message, Receipt, Refused, Unavailable
+from services.notify.channels.base import Interrupted, Message, QueueFull, Receipt, Refused, Unanswered, Unavailable
 from services.notify.channels.smpp import Smpp
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import DEFAULT_CHANNELS
@@ -119,7 +119,7 @@ def test_long_text_is_sent_as_concatenated_sms(smsc):
     [
         (smpp34.ESME_RINVDSTADR, Refused),
         (smpp34.ESME_RTHROTTLED, Unavailable),
-        (smpp34.ESME_RMSGQFUL, Unavailable),
+        (smpp34.ESME_RMSGQFUL, QueueFull),
         (smpp34.ESME_RSYSERR, Interrupted),
         (smpp34.ESME_RUNKNOWNERR, Interrupted),
     ],
@@ -129,6 +129,13 @@ def test_smsc_errors_are_classified_by_cause(smsc, status, error):
     provider = smsc.provider()
     with pytest.raises(error, match=f"0x{status:02X}"):
         run(provider, provider.send(message("Hello")))
+
+
+def test_a_refusal_after_the_first_part_counts_as_a_copy(smsc):
+    smsc.filtered["ending"] = smpp34.ESME_RTHROTTLED
+    provider = smsc.provider()
+    with pytest.raises(Unanswered, match="0x58"):
+        run(provider, provider.send(message("a" * 200 + " ending")))
 
 
 def test_window_limits_unacknowledged_messages(smsc, monkeypatch):

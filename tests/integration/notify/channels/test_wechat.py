@@ -6,13 +6,14 @@ from datetime import UTC, datetime
 import httpx2
 import pytest
 
-from services.notify.channels.base import Deferred, Message, Refused, TextRefused, Unavailable, Unexplained
+from services.notify.channels.base import Deferred, Message, Refused, TextRefused, Unanswered, Unavailable, Unexplained
 from services.notify.channels.wechat import Wechat, WechatSettings
 from services.notify.channels.wechat_account import WechatAccount
 from services.notify.rendering import Text
 from tests.support.fakes.wechat import WANG, Account
 from tests.support.servers.processes import SLOW
 
+FIELDS = "subject=thing1 number=character_string2"
 KNOWN = {"environment": "local", "base_url": "https://hall.example"}
 
 
@@ -23,12 +24,12 @@ def account():
     account.close()
 
 
-def send(account, *openids, is_known=True, between=lambda: None):
+def send(account, *openids, is_known=True, between=lambda: None, fields=FIELDS, number="7"):
     settings = WechatSettings(
         wechat_url=account.url,
         wechat_app_id="wx1",
         wechat_app_secret="right" if is_known else "wrong",
-        wechat_template="T1 subject=thing1 number=character_string2",
+        wechat_template=f"T1 {fields}",
         **KNOWN,
     )
 
@@ -38,7 +39,7 @@ def send(account, *openids, is_known=True, between=lambda: None):
         try:
             for openid in openids:
                 text = Text("您的申请已受理：" + "长" * 30, "https://hall.example/cases/7")
-                about = (openid, "zh-Hans", text, datetime.now(UTC), "case.accepted", ("7",))
+                about = (openid, "zh-Hans", text, datetime.now(UTC), "case.accepted", (number,))
                 references.append(await wechat.send(Message("id", *about)))
                 between()
         finally:
@@ -88,3 +89,38 @@ def test_foreign_openid_is_refused_and_a_wrong_secret_is_an_outage(account):
         send(account, "oOther_0123456789")
     with pytest.raises(Unavailable):
         send(account, WANG, is_known=False)
+
+
+@pytest.mark.parametrize("subject", ["thing1", "const1", "name1", "keyword1"])
+@pytest.mark.parametrize("field", ["character_string2", "thing2", "keyword2"])
+def test_long_values_are_shortened_to_their_fields(account, subject, field):
+    send(account, WANG, fields=f"subject={subject} number={field}", number="a-" * 32)
+    assert account.sent[0]["data"][field]["value"].startswith("a-a-a-")
+
+
+@pytest.mark.parametrize(
+    ("fields", "error"),
+    [
+        ("subject=thing1 number=number2", Refused),
+        ("subject=thing1 number=letter2", Refused),
+        ("subject=phrase1", Refused),
+        ("subject=thing1 number=time2", TextRefused),
+    ],
+)
+def test_a_value_that_cannot_fit_is_not_sent_to_wechat(account, fields, error):
+    with pytest.raises(error, match="field"):
+        send(account, WANG, fields=fields, number="elderly-card")
+    assert account.asked == []
+
+
+@pytest.mark.parametrize("trouble", ["loses", "garbles"])
+def test_a_message_without_a_usable_response_may_have_been_sent(account, trouble):
+    getattr(account, trouble).add("/cgi-bin/message/template/send")
+    with pytest.raises(Unanswered):
+        send(account, WANG)
+
+
+def test_no_response_to_the_request_for_a_token_is_an_outage(account):
+    account.loses.add("/cgi-bin/stable_token")
+    with pytest.raises(Unavailable):
+        send(account, WANG)
