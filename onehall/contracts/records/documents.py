@@ -39,7 +39,8 @@ OWN_FIELDS: Final = {
     "company-licence": ("company_name", "address", "representative"),
 }
 """The types that have these fields in place of the general ones."""
-VALID_UNTIL: Final = Field("valid_until", {}, format="date")
+_VALID_UNTIL: Final = Field("valid_until", {}, format="date")
+_HOLDER_NUMBER: Final = Field("holder_number", {})
 _TEXT: Final = Field("", {}, required=True)
 
 
@@ -128,16 +129,31 @@ def is_holder(asked: str, number: str) -> bool:
     return asked[:17].isdecimal() and is_same_number(Holder(ID_NUMBER, asked, ""), number)
 
 
+def read_last_day(reader: ValueReader, path: str, value: object) -> date | None:
+    last_day = reader.read_value(path, _VALID_UNTIL, value)
+    if last_day is None:
+        return None
+    return date.fromisoformat(last_day)
+
+
+def names_other_holder(reader: ValueReader, asked: str, payload: Mapping[str, Any]) -> bool:
+    """Return whether a response with a single document has a `holder_number` that differs from the request."""
+    number = reader.read_value("holder_number", _HOLDER_NUMBER, payload.get("holder_number"))
+    return bool(asked) and number is not None and not is_holder(asked, number)
+
+
 def _read_entry(reader: ValueReader, path: str, document_type: str, entry: Mapping[str, Any]) -> ListedDocument:
     described = list_fields(document_type)
     values = reader.read_values(f"{path}.fields", described, entry.get("fields"))
     fields = {known.name: value for known, value in zip(described, values, strict=True) if value is not None}
-    last_day = reader.read_value(f"{path}.valid_until", VALID_UNTIL, entry.get("valid_until"))
-    further = _read_further(reader, f"{path}.further", entry.get("further") or [])
-    return ListedDocument(fields, further, date.fromisoformat(last_day) if last_day else None)
+    last_day = read_last_day(reader, f"{path}.valid_until", entry.get("valid_until"))
+    further = _read_further(reader, f"{path}.further", entry.get("further"))
+    return ListedDocument(fields, further, last_day)
 
 
 def _read_further(reader: ValueReader, path: str, entries: object) -> list[tuple[str, str]]:
+    if entries is None:
+        return []
     if not isinstance(entries, list) or len(entries) > MAX_FURTHER or not all(isinstance(e, dict) for e in entries):
         reader.errors.append(f"{path}: send an array of at most {MAX_FURTHER} objects with label and value")
         return []

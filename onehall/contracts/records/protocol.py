@@ -29,6 +29,7 @@ _MAX_TEXT: Final = 200
 _CLOCK_SKEW: Final = timedelta(days=1)
 _AMOUNT: Final = re.compile(r"-?[0-9]{1,12}(\.[0-9]{1,2})?")
 _MONTH: Final = re.compile("(19|20|21)[0-9]{2}-(0[1-9]|1[0-2])")
+_LIFETIME: Final = re.compile(r"(-?[0-9]{1,12})(\.[0-9]+)?")
 _AREA: Final = Field("area", {}, required=True)
 
 
@@ -87,6 +88,27 @@ class ProvidedRecord:
     rows: list[list[str | None]] = field(repr=False)
 
 
+@dataclass(frozen=True, slots=True)
+class AccessToken:
+    value: str = field(repr=False)
+    seconds: int
+
+
+def read_token(body: bytes) -> AccessToken:
+    """Read the response of `/oauth/token` (RFC 6749, section 5.1). Raise `InvalidResponse`."""
+    try:
+        payload = json.loads(body)
+    except (ValueError, RecursionError):
+        payload = None
+    if isinstance(payload, dict):
+        token, seconds = payload.get("access_token"), payload.get("expires_in", 0)
+        # many OAuth servers put the lifetime in quotes, or add a fraction
+        lifetime = _LIFETIME.fullmatch(str(seconds))
+        if isinstance(token, str) and token and lifetime:
+            return AccessToken(token, int(lifetime[1]))
+    raise InvalidResponse("body: send JSON with access_token as a string, and expires_in in seconds")
+
+
 def is_month(text: object) -> bool:
     return isinstance(text, str) and _MONTH.fullmatch(text) is not None
 
@@ -114,11 +136,12 @@ def read_response(
     area = reader.read_value("area", _AREA, payload.get("area"))
     values = reader.read_values("fields", request.type.fields, payload.get("fields", {}))
     table = reader.read_rows(request, rows)
+    is_invented = reader.read_flag("invented", payload.get("invented"))
     if holder_errors:
         raise WrongHolder(*holder_errors, *reader.errors)
     if reader.errors or as_of is None or area is None:
         raise InvalidResponse(*reader.errors)
-    return ProvidedRecord(as_of, area, bool(payload.get("invented")), values, table)
+    return ProvidedRecord(as_of, area, is_invented, values, table)
 
 
 def read_payload(status: int, body: bytes) -> dict[str, Any]:
@@ -179,6 +202,11 @@ class ValueReader:
         elif moment > now + _CLOCK_SKEW:
             self.errors.append("as_of: it is in the future")
         return moment
+
+    def read_flag(self, path: str, value: object) -> bool:
+        if value is not None and not isinstance(value, bool):
+            self.errors.append(f"{path}: send true or false, without quotes")
+        return value is True
 
     def read_rows(self, request: RecordRequest, rows: object) -> list[list[str | None]]:
         columns = request.type.columns

@@ -66,12 +66,9 @@ class BaseChecker(ABC):
         status, body = self._request_token(self._secret)
         if status != 200:
             raise InvalidResponse(f"status: /oauth/token gave {status}; check the URL, the client id and the secret")
-        try:
-            payload = json.loads(body)
-            int(payload.get("expires_in", 0))
-            self._token = str(payload["access_token"])
-        except (ValueError, KeyError, TypeError, AttributeError):
-            raise InvalidResponse("body: send JSON with access_token, and expires_in in seconds") from None
+        self._token = protocol.read_token(body).value
+        if isinstance(json.loads(body).get("expires_in"), str):
+            raise InvalidResponse("expires_in: send a number of seconds, without quotes")
 
     def _check_wrong_secret(self) -> None:
         status, _ = self._request_token(secrets.token_hex(16))

@@ -66,15 +66,16 @@ class DocumentChecker(BaseChecker):
             fields = [Field(name, {}, required=True) for name in documents.OWN_FIELDS[self._type]]
         reader = ValueReader()
         reader.read_values("fields", fields, payload.get("fields"))
-        last_day = reader.read_value("valid_until", documents.VALID_UNTIL, payload.get("valid_until"))
+        last_day = documents.read_last_day(reader, "valid_until", payload.get("valid_until"))
+        is_other_holder = documents.names_other_holder(reader, self._number, payload)
         errors = reader.errors + _list_unknown("fields", fields, payload)
         if isinstance(payload.get("fields"), dict):
             errors += [f"fields.{name}: leave it out" for name, value in payload["fields"].items() if not value]
             if missing := documents.list_missing_facts(self._type, payload["fields"]):
                 errors.append(f"fields: the officer needs {', '.join(missing)}")
-        if last_day and not _is_valid_today(date.fromisoformat(last_day)):
+        if not _is_valid_today(last_day):
             errors.append("valid_until: it has passed; name a holder whose document is valid")
-        if payload.get("holder_number") and not documents.is_holder(self._number, str(payload["holder_number"])):
+        if is_other_holder:
             errors.append("holder_number: it differs from the request")
         if errors:
             raise InvalidResponse(*errors)

@@ -232,6 +232,8 @@ def test_what_would_be_dropped_from_a_list_is_named_without_its_value(register):
         {"further": [{"label": "x", "value": "y"}] * 11},
         {"further": [{"label": "x" * 41, "value": "y"}]},
         {"further": ["x"]},
+        {"further": False},
+        {"valid_until": 0},
         {"valid_until": "soon"},
         {"fields": {"certificate_number": 7}},
         {"holder_number": 7},
@@ -243,3 +245,18 @@ def test_a_faulty_entry_spoils_its_list(change):
     assert documents.read_list("own", number, [entry | {"holder_number": "999999900101001"}]).documents
     with pytest.raises(InvalidResponse, match=next(iter(change))):
         documents.read_list("own", number, [entry | change])
+
+
+@pytest.mark.parametrize("value", ["false", 1, []])
+def test_invented_is_true_or_false(value):
+    payload = invent_record(REQUEST.to_body()) | {"invented": value}
+    with pytest.raises(InvalidResponse, match="invented: send true or false"):
+        read_response(REQUEST, 200, json.dumps(payload).encode(), datetime.now(UTC))
+
+
+@pytest.mark.parametrize("change", [{"holder_number": 7}, {"holder_number": False}, {"valid_until": 0}])
+def test_the_checker_refuses_a_documents_value_of_another_type(register, change):
+    register.server.find_document = lambda request: invent_document(request) | change
+    code, output = check_documents(register, "cn-driving-licence")
+    assert code == 1
+    assert f"{next(iter(change))}: send a string" in output

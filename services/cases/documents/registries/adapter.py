@@ -10,8 +10,8 @@ A request with `accepts_list` gets `documents` in place of `fields` (`onehall.co
 
 A register of records has the scope `records` and `POST <url>/v1/records` (`onehall.contracts.records`).
 
-An answer that does not match its schema is ignored, and so is a 404 whose body does not say `not-found`. Otherwise a
-change to the register's API could look as if citizens had no record.
+If a document does not match its schema, its holder uploads it. That is no outage, and it never counts as `not-found`.
+Nor does a 404 with another body: a change to the register's API must not look as if citizens had no record.
 """
 
 from __future__ import annotations
@@ -92,6 +92,8 @@ class Answer:
     valid_until: date | None = None
     holders: Mapping[str, str] = field(default_factory=dict, repr=False)
     listed: Sequence[ListedDocument] = field(default=(), repr=False)
+    errors: Sequence[str] = ()
+    """Why the provided document cannot be used. No error repeats a value."""
 
 
 class NoAnswer(Exception):
@@ -110,8 +112,12 @@ class NoAnswer(Exception):
         return float(self.args[1]) if len(self.args) > 1 else 0.0
 
 
+class QuestionFailed(NoAnswer):
+    """This question got no answer, and one person's data may be the cause. It says nothing about the register."""
+
+
 class _TooMany(Exception):
-    """A record has too many rows, or a list too many documents. That is no fault of the register."""
+    """A record, a document or a list is too large. That is no fault of the register."""
 
 
 _OF_RESULT: Final = {Result.PROVIDED: 200, Result.NEEDS_CITIZEN: 200, Result.NOT_FOUND: 404}
@@ -151,12 +157,14 @@ class HttpRegistry:
             payload["national_code"] = question.national_code
         if question.accepts_list:
             payload["accepts_list"] = True
-        max_bytes = documents.MAX_LIST_BYTES if question.accepts_list else None
+        max_bytes = documents.MAX_LIST_BYTES if question.accepts_list else documents.MAX_BYTES
         async with _one_attempt(ANSWER_SECONDS):
             try:
                 return _answer(question, *await self._request(documents.PATH, question.id, payload, max_bytes))
             except _TooMany:
                 return Answer(Result.NEEDS_CITIZEN)
+            except protocol.InvalidResponse as error:
+                return Answer(Result.NEEDS_CITIZEN, errors=error.args)
 
     async def fetch_record(
         self, enquiry_id: str, request: protocol.RecordRequest, now: datetime
@@ -181,7 +189,7 @@ class HttpRegistry:
         await self._http.aclose()
 
     async def _request(
-        self, path: str, key: str, payload: Mapping[str, Any], max_bytes: int | None
+        self, path: str, key: str, payload: Mapping[str, Any], max_bytes: int
     ) -> tuple[int, bytes, Mapping[str, str]]:
         for is_last in (False, True):
             headers = {"Authorization": f"Bearer {await self._access_token()}", "Idempotency-Key": key}
@@ -202,17 +210,16 @@ class HttpRegistry:
         if status != httpx2.codes.OK:
             raise NoAnswer(f"token-{status}", _retry_after(headers))
         try:
-            payload = json.loads(body)
-            token, lifetime = str(payload["access_token"]), int(payload.get("expires_in", 0))
-        except (ValueError, KeyError, TypeError, AttributeError):
+            token = protocol.read_token(body)
+        except protocol.InvalidResponse:
             raise NoAnswer("token-unreadable") from None
-        self._token = (token, requested_at + lifetime - _TOKEN_MARGIN_SECONDS)
-        return token
+        self._token = (token.value, requested_at + token.seconds - _TOKEN_MARGIN_SECONDS)
+        return token.value
 
     async def _post(self, path: str, max_bytes: int | None = None, **sent: Any) -> tuple[int, bytes, Mapping[str, str]]:
         """Send a request and return the response. Reading stops when it is larger than any valid answer.
 
-        `max_bytes` is the limit for a record or a list.
+        `max_bytes` is the limit for a record, a document or a list.
         """
         body = b""
         async with self._http.stream("POST", path, **sent) as response:
@@ -257,25 +264,31 @@ def open_registry(url: str, client_id: str, secret: str, scope: str = EVIDENCE_S
 
 
 def _answer(question: Question, status: int, body: bytes, headers: Mapping[str, str]) -> Answer:
-    """Read an answer. Raise `NoAnswer` if it breaks the rules of the interface."""
-    if status not in _OF_RESULT.values():
+    """Read an answer. Raise `NoAnswer` if there is none, and `InvalidResponse` if what is provided breaks the rules."""
+    if status not in _ABOUT_ONE_RECORD:
         raise NoAnswer(f"status-{status}", _retry_after(headers))
+    if status not in _OF_RESULT.values():
+        raise QuestionFailed(f"status-{status}", _retry_after(headers))
     try:
         payload = json.loads(body)
         result = Result(payload["result"])
-        valid_until = date.fromisoformat(payload["valid_until"]) if payload.get("valid_until") else None
-    except (ValueError, KeyError, TypeError, AttributeError):
-        raise NoAnswer("unreadable") from None
+    except (ValueError, KeyError, TypeError, RecursionError):
+        raise QuestionFailed("unreadable") from None
     # a wrong URL also gives 404, and that must not count as "not found"
     if _OF_RESULT[result] != status:
-        raise NoAnswer(f"status-{status}")
+        raise QuestionFailed(f"status-{status}")
     if result is not Result.PROVIDED:
         return Answer(result)
     if question.accepts_list:
         return _read_list(question, payload.get("documents"))
-    holder = payload.get("holder_number")
-    if holder and question.holder_number and not documents.is_holder(question.holder_number, str(holder)):
+    return _read_document(question, payload)
+
+
+def _read_document(question: Question, payload: Mapping[str, Any]) -> Answer:
+    reader = protocol.ValueReader()
+    if documents.names_other_holder(reader, question.holder_number, payload):
         return Answer(Result.NOT_FOUND)
+    valid_until = documents.read_last_day(reader, "valid_until", payload.get("valid_until"))
     kind = question.kind
     fields = payload.get("fields")
     if isinstance(fields, dict):
@@ -284,10 +297,12 @@ def _answer(question: Question, status: int, body: bytes, headers: Mapping[str, 
         fields = validation.normalize(fields, kind.fields_validator)
     # the schema's message is left out, because it repeats the value
     if not kind.fields_validator.is_valid(fields):
-        raise NoAnswer("breaks-its-schema")
+        reader.errors.append("fields: they break the schema of their kind")
+    if reader.errors:
+        raise protocol.InvalidResponse(*reader.errors)
     if question.needs_facts and not kind.fields.keys().isdisjoint(documents.list_missing_facts(kind.code, fields)):
         return Answer(Result.NEEDS_CITIZEN)
-    return Answer(result, {name: fields[name] for name in kind.fields if name in fields}, valid_until)
+    return Answer(Result.PROVIDED, {name: fields[name] for name in kind.fields if name in fields}, valid_until)
 
 
 def _read_list(question: Question, entries: object) -> Answer:
@@ -295,8 +310,6 @@ def _read_list(question: Question, entries: object) -> Answer:
         found = documents.read_list(question.kind.code, question.holder_number, entries)
     except documents.TooManyDocuments:
         raise _TooMany from None
-    except protocol.InvalidResponse:
-        raise NoAnswer("breaks-its-schema") from None
     if found.documents:
         return Answer(Result.PROVIDED, listed=found.documents)
     return Answer(Result.NEEDS_CITIZEN if found.incomplete else Result.NOT_FOUND)

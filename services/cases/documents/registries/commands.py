@@ -20,7 +20,8 @@ from services.cases.documents.evidence_sources.agreements import Allowed
 from services.cases.documents.evidence_sources.commands import WITHDRAWN
 from services.cases.documents.evidence_sources.domain import ClaimedQuestion
 from services.cases.documents.registries import metrics
-from services.cases.documents.registries.adapter import Answer, NoAnswer, Question, Result
+from services.cases.documents.registries.adapter import Answer, NoAnswer, Question, QuestionFailed, Result
+from services.cases.rules.case_number import is_case_number
 
 log = logging.getLogger(__name__)
 
@@ -37,6 +38,7 @@ RETENTION: Final = timedelta(days=30)
 """How long finished questions and their results are kept."""
 
 NOT_ALLOWED: Final = "not-allowed"
+INVALID: Final = "invalid"
 UNEXPECTED: Final = "unexpected"
 
 _ANSWERS: Final = frozenset(map(str, Result))
@@ -62,7 +64,7 @@ def take_due(
 def question_of(claimed: ClaimedQuestion, kind: Kind | None) -> Question:
     """Return the question. Raise `NoAnswer` if the catalogue no longer describes what was asked for."""
     if kind is None:
-        raise NoAnswer("unknown-kind")
+        raise QuestionFailed("unknown-kind")
     return Question(
         claimed.id,
         kind,
@@ -83,6 +85,7 @@ def settle(session: Session, attempts: Sequence[Attempt], deliver: Deliver, now:
     order, because a withdrawal also locks the case first and then the question.
     """
     words: dict[str, str] = {}
+    attempts = [(claimed, _stop_waiting(claimed, answer)) for claimed, answer in attempts]
     answers = [(claimed, answer) for claimed, answer in attempts if isinstance(answer, Answer)]
     for claimed, answer in sorted(answers, key=lambda attempt: (attempt[0].number, attempt[0].id)):
         words[claimed.id] = _hand_on(session, claimed, answer, deliver, now)
@@ -98,6 +101,13 @@ def settle(session: Session, attempts: Sequence[Attempt], deliver: Deliver, now:
     return [words[claimed.id] for claimed, _ in attempts]
 
 
+def _stop_waiting(claimed: ClaimedQuestion, answer: Answer | NoAnswer) -> Answer | NoAnswer:
+    """Somebody who fills in a form uploads the document at once. A filed case can wait for a retry."""
+    if isinstance(answer, QuestionFailed) and not is_case_number(claimed.number):
+        return Answer(Result.NEEDS_CITIZEN, errors=[answer.word])
+    return answer
+
+
 def _hand_on(session: Session, claimed: ClaimedQuestion, answer: Answer, deliver: Deliver, now: datetime) -> str:
     allowed = _allowed(session, claimed, now)
     if allowed is None:
@@ -106,7 +116,7 @@ def _hand_on(session: Session, claimed: ClaimedQuestion, answer: Answer, deliver
     else:
         holders = holders_in(claimed.kind, answer.fields)
         given = Answer(answer.result, allowed.narrow(answer.fields), answer.valid_until, holders, answer.listed)
-        word = str(answer.result)
+        word = INVALID if answer.errors else str(answer.result)
     try:
         with session.begin_nested():
             is_awaited = deliver(session, claimed, given)
@@ -133,7 +143,7 @@ def _allowed(session: Session, claimed: ClaimedQuestion, now: datetime) -> Allow
 
 
 def save_breakers(session: Session, attempts: Sequence[tuple[str, Answer | NoAnswer | None]], now: datetime) -> None:
-    """Each attempt has the name of its register. Only a `NoAnswer` counts as a failure."""
+    """Each attempt has the name of its register. Only an outage of the whole register counts as a failure."""
     for name in sorted({register for register, _ in attempts}):
         before = breaker = store.get_breaker(session, name)
         for register, answer in attempts:
@@ -144,7 +154,7 @@ def save_breakers(session: Session, attempts: Sequence[tuple[str, Answer | NoAns
 
 
 def _attempted(answer: Answer | NoAnswer | None, now: datetime) -> Attempted:
-    if isinstance(answer, NoAnswer):
+    if isinstance(answer, NoAnswer) and not isinstance(answer, QuestionFailed):
         return Attempted(now, 0, error=answer.word, retry_after=answer.retry_after)
     return Attempted(now, 0, status_code=200)
 

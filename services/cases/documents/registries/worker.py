@@ -17,7 +17,7 @@ from services.cases.catalogue.evidence_kinds import Kind
 from services.cases.catalogue.registry_kinds import make_general_kind
 from services.cases.documents.evidence_sources.domain import ClaimedQuestion, Registry
 from services.cases.documents.registries import commands
-from services.cases.documents.registries.adapter import Answer, HttpRegistry, NoAnswer, open_registry
+from services.cases.documents.registries.adapter import Answer, HttpRegistry, NoAnswer, QuestionFailed, open_registry
 from services.cases.documents.registries.commands import Attempt, Deliver
 
 log = logging.getLogger(__name__)
@@ -66,13 +66,19 @@ class RegistryWorker(DeliveryWorker[ClaimedQuestion, Answer | NoAnswer]):
                 kind = make_general_kind(message.kind) if message.accepts_list else self._kinds[message.kind]
                 question = commands.question_of(message, kind)
                 answer = await self._adapter_of(message.registry).look_up(question)
+        except QuestionFailed as failure:
+            return failure
         except NoAnswer as none:
             dependency_health.mark_down(dependency, none.word)
             return none
         except Exception as error:
             # an error in our code for one question must not stop the others; its text may contain what was asked
             log.error("a register could not be asked, because this program has an error: %s", type(error).__name__)  # noqa: TRY400
-            return NoAnswer("unexpected")
+            return QuestionFailed(commands.UNEXPECTED)
+        if answer.errors:
+            log.warning(
+                "the register %s sent an invalid document: %s", message.registry.name, "; ".join(answer.errors[:3])
+            )
         dependency_health.mark_up(dependency)
         return answer
 

@@ -31,6 +31,8 @@ class CompanyRegistry(Registry):
 
 def _licence(credit_code: str, body: dict[str, Any]) -> Licence:
     company = body["company"]
+    if not isinstance(company["name"], str) or not isinstance(company["address"], str):
+        raise TypeError("the company's name or address is not a string")
     try:
         read = read_licence(credit_code, company["name"], company["address"])
     except InvalidInput:

@@ -26,6 +26,7 @@ from chassis.net.proxy_transport import Proxied
 from chassis.observability import dependency_health
 from onehall.contracts import typed
 from onehall.contracts.identity_documents import ID_NUMBER, parts
+from onehall.contracts.records.protocol import read_token
 
 log = logging.getLogger(__name__)
 
@@ -120,10 +121,10 @@ class Registry:
             return known
         requested_at = self._now()
         form = {"grant_type": "client_credentials", "scope": self.scope}
-        response = self._http.post("/oauth/token", auth=self._credentials, data=form).raise_for_status().json()
-        lifetime = int(response.get("expires_in", 0)) - _TOKEN_MARGIN_SECONDS
-        self._token = (str(response["access_token"]), requested_at + lifetime)
-        return self._token[0]
+        response = self._http.post("/oauth/token", auth=self._credentials, data=form).raise_for_status()
+        token = read_token(response.content)
+        self._token = (token.value, requested_at + token.seconds - _TOKEN_MARGIN_SECONDS)
+        return token.value
 
 
 def person_of(name: str, kind: str, number: str) -> dict[str, Any]:

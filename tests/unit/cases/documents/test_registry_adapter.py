@@ -102,11 +102,9 @@ def test_lookup_reports_not_found_or_needs_citizen(url: str, number: str, mother
 
 @pytest.mark.parametrize(
     ("number", "word", "retry_after"),
-    [("U000000001", "status-503", 2), ("L000000001", "status-429", 2), ("B000000001", "breaks-its-schema", 0)],
+    [("U000000001", "status-503", 2), ("L000000001", "status-429", 2)],
 )
-def test_503_429_and_schema_violation_raise_no_answer_with_retry_after(
-    url: str, number: str, word: str, retry_after: float
-) -> None:
+def test_503_and_429_raise_no_answer_with_retry_after(url: str, number: str, word: str, retry_after: float) -> None:
     (answer,) = look_up_all(f"{url}/hospital", birth(number))
     assert isinstance(answer, NoAnswer)
     assert (answer.word, answer.retry_after) == (word, retry_after)
@@ -167,11 +165,8 @@ def test_token_is_cached_and_renewed_when_rejected(url: str, register: Register)
         (200, b'{"result": "not-found"}', "status-200"),
         (404, b'{"error": "no such page"}', "unreadable"),
         (404, b'{"result": "provided"}', "status-404"),
-        (200, b'{"result": "provided"}', "breaks-its-schema"),
-        (200, b'{"result": "provided", "fields": {"more": "than we know"}}', "breaks-its-schema"),
-        (200, b'{"result": "provided", "valid_until": "soon"}', "unreadable"),
         (302, b'{"result": "provided"}', "status-302"),
-        (200, b" " * (MAX_RESPONSE_BYTES + 1), "too-large"),
+        (404, b" " * (MAX_RESPONSE_BYTES + 1), "too-large"),
     ],
 )
 def test_invalid_response_raises_no_answer(
@@ -180,6 +175,27 @@ def test_invalid_response_raises_no_answer(
     (answer,) = _look_up_with_response(url, register, monkeypatch, status, body)
     assert isinstance(answer, NoAnswer)
     assert answer.word == word
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"fields": None},
+        {"fields": {"more": "than we know"}},
+        {"valid_until": "soon"},
+        {"valid_until": 0},
+        {"valid_until": False},
+        {"holder_number": 0},
+        {"padding": " " * MAX_RESPONSE_BYTES},
+    ],
+)
+def test_the_holder_of_an_invalid_document_uploads_it(url: str, register: Register, change: dict[str, object]) -> None:
+    hospital = register.others["/hospital"]
+    status, payload, headers = hospital.find(BIRTH.code, birth("Z510000001").keys)
+    hospital.find = lambda kind, keys: (status, payload | change, headers)
+    (answer,) = look_up_all(f"{url}/hospital", birth("Z510000001"))
+    assert isinstance(answer, Answer)
+    assert (answer.result, answer.fields) == (Result.NEEDS_CITIZEN, {})
 
 
 def _look_up_with_response(

@@ -11,6 +11,7 @@ import pytest
 
 from chassis.db import job_scheduler
 from chassis.util import clock
+from chassis.webhooks.retry_policy import MAX_FAILURES
 from cli.local.fakes.population_registry import Register
 from gateway.pages.filing import document_offers
 from onehall.contracts.actors import Actor
@@ -283,7 +284,7 @@ TROUBLES = {
     "too large": (lambda entries: [entries[0] | {"scan": "x" * 300_000}], "needs-citizen"),
     "expired": (lambda entries: [entries[0] | {"valid_until": "2001-01-01"}], "needs-citizen"),
     "no facts": (lambda entries: [entries[0] | {"fields": entries[0]["fields"] | {"area": None}}], "needs-citizen"),
-    "no holder": (lambda entries: [entries[0] | {"holder_number": None}], "asked"),
+    "no holder": (lambda entries: [entries[0] | {"holder_number": None}], "needs-citizen"),
 }
 
 
@@ -456,3 +457,26 @@ def test_an_api_client_with_the_scope_picks(city):
     (offer,) = choose(None)["offers"]
     assert (offer["is_settled"], offer["evidence"]["status"]) == (False, "provided")
     assert choose(offer["choices"][0]["id"])["missing"] == []
+
+
+@pytest.mark.parametrize("trouble", ["number", "status-500", "no-result"])
+def test_broken_entries_do_not_stop_the_library_for_others(city, monkeypatch, trouble):
+    answer = city.library.answer
+
+    def broken(body, key):
+        status, payload, headers = answer(body, key)
+        if trouble == "number":
+            payload["documents"][0]["fields"]["area"] = 89.5
+            return status, payload, headers
+        return (500 if trouble == "status-500" else 200), {}, headers
+
+    def fetch():
+        person = Applicant(city, "home", acr=3)
+        person.choose({"m-0": None})
+        city.ask_library()
+        return read_offer(person)["evidence"]["status"]
+
+    with monkeypatch.context() as patch:
+        patch.setattr(city.library, "answer", broken)
+        assert {fetch() for _ in range(MAX_FAILURES + 1)} == {"needs-citizen"}
+    assert fetch() == "provided"
