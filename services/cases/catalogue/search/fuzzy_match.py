@@ -12,8 +12,8 @@ from typing import Final
 from rapidfuzz import fuzz, process
 from rapidfuzz.distance import OSA
 
+from chassis.util.search_tokenizer import is_chinese
 from services.cases.catalogue.search.searchable_texts import Entry
-from services.cases.catalogue.search.tokenizer import is_chinese
 
 SIMILAR: Final = 30.0
 _MAX_MATCHES: Final = 200

@@ -10,8 +10,8 @@ import re
 from functools import lru_cache
 from typing import Final
 
+from chassis.util.search_tokenizer import fold
 from onehall.contracts.city import Directory, Text
-from services.cases.catalogue.search.tokenizer import fold
 
 _HALL: Final = re.compile(
     "(?:政务|行政|便民|市民|办事|办证|服务|审批|政府)*大厅|(?:政务|行政|便民|市民|办事|办证)(?:服务|审批)?(?:中心|之家)"

@@ -20,17 +20,15 @@ from itertools import filterfalse
 from typing import Final
 
 from chassis.util.chinese_scripts import to_simplified, to_traditional
+from chassis.util.search_tokenizer import ENOUGH, fold, fold_code, grams, is_chinese, without_question_words
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.search import fuzzy_match, query_coverage
 from services.cases.catalogue.search.intents import acts_asked_for, variants_asked_for
 from services.cases.catalogue.search.pinyin import INSIDE, Alike, match_pinyin
 from services.cases.catalogue.search.query_synonyms import mentions_child, pieces, respelled
 from services.cases.catalogue.search.searchable_texts import Entry, Text
-from services.cases.catalogue.search.tokenizer import fold, fold_code, grams, is_chinese, without_question_words
 
 EXACT, BEGINS, CONTAINS, SOME = 100.0, 80.0, 70.0, 50.0
-ENOUGH: Final = 0.6
-"""The share of the query that an item must contain to match it. Rare words count more than frequent ones."""
 FALLBACK_ENOUGH: Final = 0.3
 """The share of the query that an item must contain in the last search, which runs if nothing was found before.
 
@@ -188,7 +186,8 @@ class Index:
         return {position: SOME * share for position, share in self._shares(core, FALLBACK_ENOUGH, UNKNOWN_WORD).items()}
 
     def _shares(self, core: str, enough: float, unknown_word: float = 1.0) -> dict[int, float]:
-        """Return the weighted share of the query that each entry contains, if it is at least `enough`."""
+        """Return the weighted share of the query that each entry contains, if it is at least `enough`. Rare words count
+        more than frequent ones."""
         shares: dict[int, float] = defaultdict(float)
         held: dict[int, float] = defaultdict(float)
         total = 0.0

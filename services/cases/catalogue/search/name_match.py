@@ -13,12 +13,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
+from chassis.util.search_tokenizer import without_question_words
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.search.intents import variants_asked_for, variants_in, without_variants
 from services.cases.catalogue.search.query_coverage import content_of
 from services.cases.catalogue.search.query_synonyms import Piece, pieces
 from services.cases.catalogue.search.searchable_texts import Entry
-from services.cases.catalogue.search.tokenizer import without_question_words
 
 NAMED: Final = 0.65
 """The closeness from which a query names a service."""

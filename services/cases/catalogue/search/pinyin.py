@@ -6,9 +6,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
+from chassis.util.search_tokenizer import is_chinese, syllables
 from services.cases.catalogue.search.fuzzy_match import Titles
 from services.cases.catalogue.search.searchable_texts import Spoken
-from services.cases.catalogue.search.tokenizer import is_chinese, syllables
 
 SPOKEN: Final = 40.0
 INSIDE: Final = 0.6 * SPOKEN

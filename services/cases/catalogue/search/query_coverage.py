@@ -11,9 +11,9 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Final
 
+from chassis.util.search_tokenizer import is_chinese, is_stop_word
 from services.cases.catalogue.search.query_synonyms import pieces
 from services.cases.catalogue.search.searchable_texts import KEYWORD
-from services.cases.catalogue.search.tokenizer import is_chinese, is_stop_word
 
 ENOUGH: Final = 0.6
 """The share of a query that a result must be about. With less, people probably mean something else."""

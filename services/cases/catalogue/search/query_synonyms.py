@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Final
 
 from chassis.util import yaml_files
-from services.cases.catalogue.search.tokenizer import is_chinese, syllables, without_stop_words
+from chassis.util.search_tokenizer import is_chinese, syllables, without_stop_words
 
 CHILD: Final = "child"
 _OLD_AGE: Final = re.compile("(?:[6-9][0-9]|[六七八九]十[一二三四五六七八九多几]?) ?(?:周?岁|了)")

@@ -14,13 +14,13 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import Final
 
+from chassis.util.search_tokenizer import fold
 from services.cases.catalogue.search.common_services import CommonServices
 from services.cases.catalogue.search.index import Found, Index
 from services.cases.catalogue.search.intents import acts_asked_for
 from services.cases.catalogue.search.name_match import NAMED, OfficialNames
 from services.cases.catalogue.search.query_synonyms import mentions_child, without_child
 from services.cases.catalogue.search.searchable_texts import Entry
-from services.cases.catalogue.search.tokenizer import fold
 
 _CLOSE: Final = 0.4
 """The closeness from which an imported entry comes before those that only contain the query."""

@@ -11,8 +11,8 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Final
 
+from chassis.util.search_tokenizer import fold, grams, is_chinese, without_question_words
 from onehall.contracts.records.record_type import RecordType
-from services.cases.catalogue.search.tokenizer import fold, grams, is_chinese, without_question_words
 
 _LOOK_UP: Final = re.compile(
     "查询|查看|打印|下载|开具|出具|证明|凭证|记录单?|明细|清单|流水|余额|账户|信息|情况|状态|权益|个人|本人|自己|缴[费纳存]|交了|多少年?|多久"

@@ -8,11 +8,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from chassis.domain.service_referrals import ServiceReferral
-from services.cases.catalogue.search.intents import EVERY_ACT, acts_in, variants_in
-from services.cases.catalogue.search.item_synonyms import everyday_names, synonyms_of
-from services.cases.catalogue.search.query_synonyms import CHILD, pieces
-from services.cases.catalogue.search.situation_subjects import find_subjects
-from services.cases.catalogue.search.tokenizer import (
+from chassis.util.search_tokenizer import (
     fold,
     fold_code,
     initials,
@@ -20,6 +16,10 @@ from services.cases.catalogue.search.tokenizer import (
     syllables,
     without_question_words,
 )
+from services.cases.catalogue.search.intents import EVERY_ACT, acts_in, variants_in
+from services.cases.catalogue.search.item_synonyms import everyday_names, synonyms_of
+from services.cases.catalogue.search.query_synonyms import CHILD, pieces
+from services.cases.catalogue.search.situation_subjects import find_subjects
 from services.cases.catalogue.themes import themes_of
 
 NAME: Final = 1.0

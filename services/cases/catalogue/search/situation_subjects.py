@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Final
 
-from services.cases.catalogue.search.tokenizer import grams, is_chinese
+from chassis.util.search_tokenizer import grams, is_chinese
 
 _MIN_LENGTH: Final = 3
 """Shorter words, such as 申请 and 企业, are in the situations of any service."""

@@ -4,12 +4,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from chassis.util import search_tokenizer
 from chassis.util.pagination import MAX_LIMIT
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.records.record_type import shipped_types
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
-from services.cases.catalogue.search import tokenizer
 from services.cases.catalogue.search.record_queries import find_record_types
 from tests.support.cases.places import read_referrals
 from tests.support.factories.official_lists import as_csv, imported, rows
@@ -160,7 +160,7 @@ def test_of_equals_the_nearer_office_comes_first_then_the_shorter_name():
 
 
 def test_both_scripts_fold_to_the_same_text():
-    assert tokenizer.fold("居住證 Permit") == tokenizer.fold("居住证　ＰＥＲＭＩＴ") == "居住证 permit"
+    assert search_tokenizer.fold("居住證 Permit") == search_tokenizer.fold("居住证　ＰＥＲＭＩＴ") == "居住证 permit"
 
 
 def test_what_shares_no_word_finds_nothing():

@@ -1,5 +1,5 @@
-"""Normalizes and tokenizes text for the search: one script, lower case, no punctuation; split into words or pairs of
-characters (bigrams)."""
+"""Normalizes and tokenizes text for the search in services, published answers and bulletins: one script, lower case,
+no punctuation; split into words or pairs of characters (bigrams)."""
 
 from __future__ import annotations
 
@@ -12,6 +12,8 @@ from chassis.util.chinese_scripts import to_pinyin, to_simplified
 
 MAX_TEXT_LENGTH = 200
 """The search reads only this many characters of a text. More would not make it clearer."""
+ENOUGH = 0.6
+"""The share of a query's `grams` that a text must contain to match it."""
 
 _PIECE = re.compile("[\u3400-\u9fff\U00020000-\U0003ffff]+|[0-9a-z]+")
 _CHINESE = re.compile("[\u3400-\u9fff\U00020000-\U0003ffff]")
