@@ -31,6 +31,10 @@ def read(written: str, length: int = LENGTH) -> str:
     return found.pop() if len(found) == 1 else typed.code(written)
 
 
+def has_code(written: str) -> bool:
+    return _pattern_of(LENGTH).fullmatch(read(written).lower()) is not None
+
+
 @cache
 def _pattern_of(length: int) -> re.Pattern[str]:
     size = _group_size(length)

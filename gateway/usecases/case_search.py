@@ -3,14 +3,19 @@ see."""
 
 from __future__ import annotations
 
+import re
 import uuid
+from typing import Final
 
 from chassis.domain.responses.cases import FoundCases
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases, identity
 from onehall.contracts.actors import Actor
 from onehall.contracts.credit_codes import credit_code
-from onehall.contracts.errors import InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
+
+# no person has such a number, which leaves the page an RPC to look for a message
+_GROUPED_CODE: Final = re.compile(r"(?=.*[a-z])[0-9a-z]{4}(?:-[0-9a-z]{4}){2}", re.IGNORECASE)
 
 
 async def find(rpc: Rpc, actor: Actor, number: str) -> FoundCases:
@@ -30,10 +35,14 @@ async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> FoundCases:
     Raise `InvalidInput` if nothing is found, and the number cannot be that of a person.
     """
     invalid = None
-    try:
-        applicants = await rpc.by(actor).call(identity.find_applicants_and_wards, number)
-    except InvalidInput as error:
-        applicants, invalid = [], error
+    applicants = []
+    if _GROUPED_CODE.fullmatch(number):
+        invalid = InvalidInput([Fault(pointer="/number", rule="format", value=None)])
+    else:
+        try:
+            applicants = await rpc.by(actor).call(identity.find_applicants_and_wards, number)
+        except InvalidInput as error:
+            invalid = error
     found = await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody(), number)
     if invalid is not None and not found["items"]:
         raise invalid

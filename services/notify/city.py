@@ -42,6 +42,10 @@ def find_signer(department: str, published_at: datetime) -> str:
     return history.responsible(department, None, None, published_at) if history else department
 
 
+def region_name(code: str) -> Text:
+    return COPY.places.names.get(code, {}) if COPY.places else {}
+
+
 def hall_name(code: str | None) -> Text:
     hall = COPY.places.halls.get(code or "") if COPY.places else None
     return hall.name if hall else {}

@@ -70,7 +70,7 @@ TABLES: Final[Tables] = {
     "city_copy": NotPersonal(),
     "company_names": NotPersonal(),
     "unstaffed_offices": NotPersonal(),
-    "escalations": NotPersonal(staff="told"),
+    "escalations": NotPersonal(staff="told excluded"),
     "message_texts": NotPersonal(staff="author"),
     "news_channels": NotPersonal(),
     "providers": NotPersonal(),

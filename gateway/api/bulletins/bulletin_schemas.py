@@ -19,6 +19,7 @@ class BulletinFacts(BaseModel):
     kind: BulletinKind = Field(description="`change` reports a change of a service, and is written by the platform")
     department: str
     region: str | None = Field(description="GB/T 2260")
+    region_name: LanguageText | None = Field(description="show it with the title. Null if it is meant for all regions")
     topics: list[str]
     version: int
     published_at: datetime

@@ -13,6 +13,7 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Cursor, Id, Limit, Text, Version
 from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
+from gateway.usecases.bulletin_regions import with_region_name, with_region_names
 from gateway.web.state import get_state
 
 router = make_router("bulletins", "/bulletins")
@@ -23,7 +24,12 @@ async def list_bulletins(
     request: Request,
     services: Services,
     q: Annotated[
-        Text | None, Query(max_length=200, description="words that must all be in the title, the text or the topics")
+        Text | None,
+        Query(
+            max_length=200,
+            description="words that must all be in the title, the text or the topics."
+            " Chinese words may stand apart there",
+        ),
     ] = None,
     kind: Annotated[BulletinKind | None, Query()] = None,
     department: Annotated[Code | None, Query()] = None,
@@ -34,7 +40,7 @@ async def list_bulletins(
 ) -> Response:
     """List the bulletins. Those that were published or corrected last come first."""
     filters = (q, kind, department, topic, item)
-    found = await services.call(notify.list_bulletins, *filters, cursor, limit)
+    found = with_region_names(await services.call(notify.list_bulletins, *filters, cursor, limit))
     return JSONResponse(found | {"items": [with_urls(each, _bulletins_url(request)) for each in found["items"]]})
 
 
@@ -46,7 +52,8 @@ async def get_bulletin(
     version: Annotated[Version | None, Query(description="an earlier version from `versions`")] = None,
 ) -> Response:
     """Get a bulletin with its whole text. If the bulletin was withdrawn, you only get the reason for that."""
-    return JSONResponse(with_urls(await services.call(notify.get_bulletin, bulletin, version), _bulletins_url(request)))
+    shown = with_region_name(await services.call(notify.get_bulletin, bulletin, version))
+    return JSONResponse(with_urls(shown, _bulletins_url(request)))
 
 
 def _bulletins_url(request: Request) -> str:

@@ -53,6 +53,7 @@ class MessageAction(Body):
     action: Literal[
         "claim",
         "answer",
+        "correct",
         "refer",
         "hand_on",
         "prolong",
@@ -65,7 +66,9 @@ class MessageAction(Body):
         "keep_private",
     ]
     note: MessageText | None = Field(
-        default=None, description="the answer or the question; the reason of `hand_on`, `prolong`, `refuse_publication`"
+        default=None,
+        description="the answer or the question; for `correct`, the whole new answer; the reason of `hand_on`,"
+        " `prolong`, `refuse_publication`",
     )
     revision: int | None = Field(
         default=None,
@@ -88,7 +91,9 @@ class MessageAction(Body):
     score: int | None = Field(default=None, ge=1, le=5, description="`close`: 1 (very dissatisfied) to 5")
     pictures: Pictures | None = Field(default=None, description="`ask`: ids from `POST /pictures`")
     checked: bool | None = Field(
-        default=None, description="`publish`: the officer has checked everything in `identifying`"
+        default=None,
+        description="`publish`: the officer has checked everything in `identifying`. `correct`: they have checked that"
+        " the new text of a published answer identifies nobody",
     )
 
 

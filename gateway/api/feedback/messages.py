@@ -26,8 +26,12 @@ IdempotencyKey = Annotated[
     ),
 ]
 Show = Annotated[
-    Literal["all", "mine"] | None,
-    Query(description="for officers: `all` open messages of the department, or only those that they work on"),
+    Literal["all", "mine", "to-publish", "dissatisfied", "closed"] | None,
+    Query(
+        description="for officers: `all` open messages of the department, or only those that they work on (`mine`)."
+        " Newest first: answers that wait for a decision on publication (`to-publish`), messages that were closed as"
+        " not solved or with a score of 1 or 2 (`dissatisfied`), and all `closed` ones"
+    ),
 ]
 
 

@@ -18,7 +18,7 @@ from onehall.contracts.errors import ServiceError
 router = Router(prefix="/inbox")
 
 PAGE_SIZE: Final = 20
-ANSWERED: Final = "message.answered"
+ANSWERS: Final = ("message.answered", "message.corrected")
 INVITATIONS: Final = ("rating.invited", "rating.reminded")
 
 
@@ -64,7 +64,7 @@ async def _answers(page: Page, threads: list[dict[str, Any]]) -> dict[str, str]:
     """Return the texts of departments' answers to messages, by the ids of the inbox messages that announce them. Emails
     and text messages never contain these answers."""
     answered = {
-        each["message"]: next((message["id"] for message in each["messages"] if message["event"] == ANSWERED), None)
+        each["message"]: next((message["id"] for message in each["messages"] if message["event"] in ANSWERS), None)
         for each in threads
         if each["message"]
     }

@@ -20,6 +20,7 @@ from gateway.pages.bulletins.public import KINDS, PAGE_SIZE
 from gateway.pages.documents.attachments import size
 from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
+from gateway.usecases.bulletin_regions import with_region_name, with_region_names
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_read, show_unsaved
 from gateway.web.input_limits import MAX_TOTAL_UPLOAD_BYTES
@@ -45,7 +46,7 @@ CHOSEN_KINDS = tuple(kind for kind in KINDS if kind != "change")
 @router.get("")
 async def show_list(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
     found = await page.call_as_oneself(notify.list_department_bulletins, cursor, PAGE_SIZE)
-    return page.render("bulletins/department_bulletins.html", found=found)
+    return page.render("bulletins/department_bulletins.html", found=with_region_names(found))
 
 
 @router.get("/new")
@@ -73,7 +74,10 @@ async def show_draft(page: ThisPage, bulletin: UUID) -> Response:
 @router.post("/{bulletin:uuid}")
 async def act(page: ThisPage, bulletin: UUID) -> Response:
     posted = await page.form()
-    action, reason = text_in(posted, "action"), text_in(posted, "reason")
+    action = text_in(posted, "action")
+    # the public reads the reason for a withdrawal, so the reason for a return has a field of its own
+    reason_field = "return_reason" if action == "return" else "reason"
+    reason = text_in(posted, reason_field)
     if is_cancelled(posted):
         return await draft_page(page, bulletin, reason=reason)
     if action in DESTRUCTIVE_ACTIONS and not is_confirmed(posted):
@@ -82,11 +86,11 @@ async def act(page: ThisPage, bulletin: UUID) -> Response:
         await page.call_as_oneself(notify.act_on_bulletin, str(bulletin), action, revision_read(posted), reason)
     except InvalidInput as invalid:
         errors = form.errors_by_field(invalid.faults, {}, page.translate)
-        return await draft_page(page, bulletin, errors, reason=reason)
+        return await draft_page(page, bulletin, errors, 422, **{reason_field: reason})
     except BulletinChanged:
         # the text has changed since the officer read it and decided
         error = page.translate("problem.bulletin-changed.detail")
-        return await draft_page(page, bulletin, {"actions": error}, 412, reason=reason)
+        return await draft_page(page, bulletin, {"actions": error}, 412, **{reason_field: reason})
     suffix = {"discard": "", "correct": f"/{bulletin}/edit"}.get(action, f"/{bulletin}")
     return RedirectResponse(HERE + suffix, 303)
 
@@ -214,10 +218,10 @@ async def draft_page(
     `typed` what was typed into the fields."""
     shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
     values: dict[str, Any] = {
-        "bulletin": with_urls(shown, HERE),
+        "bulletin": with_urls(with_region_name(shown), HERE),
         "language": choose_language(shown["texts"], page.translate),
         "post_to": [page.translate.word("bulletin-site", site) for site in shown["post_to"]],
-        "typed": {"reason": "", "description": ""} | typed,
+        "typed": {"reason": "", "return_reason": "", "description": ""} | typed,
         "accept": accepted(BULLETIN_TYPES),
         "types": ", ".join((page.translate("document.any-picture"), *_OTHER_TYPES)),
         "max_megabytes": MAX_BYTES // 2**20,

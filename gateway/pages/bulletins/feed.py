@@ -29,7 +29,7 @@ def structured_data(bulletin: dict[str, Any], translate: Catalogue, base_url: st
     return {
         "@context": "https://schema.org",
         "@type": "NewsArticle",
-        "headline": bulletin["texts"][language]["title"],
+        "headline": _format_title(bulletin, language, translate),
         "inLanguage": language,
         "url": f"{base_url}/bulletins/{bulletin['id']}",
         "datePublished": bulletin["published_at"],
@@ -41,6 +41,14 @@ def structured_data(bulletin: dict[str, Any], translate: Catalogue, base_url: st
         "associatedMedia": [_media(file) for file in bulletin["files"] if file["kind"] == "attachment"],
         "about": services,
     }
+
+
+def _format_title(bulletin: dict[str, Any], language: str, translate: Catalogue) -> str:
+    """Begin with the region, because feed readers and search engines may show nothing but the title."""
+    title: str = bulletin["texts"][language]["title"]
+    if bulletin["region_name"] is None:
+        return title
+    return f"[{translate.pick(bulletin['region_name'])}] {title}"
 
 
 def _media(file: dict[str, Any]) -> dict[str, Any]:
@@ -75,7 +83,7 @@ def _add_entry(root: ElementTree.Element, bulletin: dict[str, Any], translate: C
     texts = bulletin["texts"][language]
     entry = _add(root, "entry", **{"xml:lang": language})
     _add(entry, "id", f"urn:uuid:{bulletin['id']}")
-    _add(entry, "title", texts["title"])
+    _add(entry, "title", _format_title(bulletin, language, translate))
     _add(entry, "summary", texts["summary"])
     _add(entry, "published", bulletin["published_at"])
     _add(entry, "updated", bulletin["updated_at"])

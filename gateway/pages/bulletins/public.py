@@ -20,6 +20,7 @@ from gateway.pages.documents.attachments import size
 from gateway.pages.home.index import Part
 from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
+from gateway.usecases.bulletin_regions import with_region_name, with_region_names
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
@@ -80,6 +81,7 @@ async def show_list(
     page: ThisPage, filters: Filters, cursor: Annotated[str | None, Query(max_length=200)] = None
 ) -> Response:
     found = await page.rpc.call(notify.list_bulletins, cursor=cursor, limit=PAGE_SIZE, facets=True, **filters.params)
+    found = with_region_names(found)
     about = await _name_of(page, filters.item) if filters.item else ""
     return page.render(
         "bulletins/bulletins.html", filters=filters, found=found, about=about, kinds=KINDS, language_of=choose_language
@@ -92,7 +94,7 @@ async def show_feed(page: ThisPage, filters: Filters) -> Response:
     they get 304 without a body (RFC 9110, section 13.1.2)."""
     found = await page.rpc.call(notify.list_bulletins, limit=FEED_SIZE, **filters.params)
     base_url = page.state.settings.base_url
-    entries = [with_urls(each, f"{base_url}/bulletins") for each in found["items"]]
+    entries = [with_urls(with_region_name(bulletin), f"{base_url}/bulletins") for bulletin in found["items"]]
     xml = feed(entries, page.translate, base_url, filters.address)
     etag = f'"{hashlib.sha256(xml).hexdigest()[:32]}"'
     headers = {
@@ -113,7 +115,7 @@ async def show_feed(page: ThisPage, filters: Filters) -> Response:
 async def show_bulletin(
     page: ThisPage, bulletin: UUID, version: Annotated[int | None, Query(ge=1, le=1_000_000)] = None
 ) -> Response:
-    shown = await page.rpc.call(notify.get_bulletin, str(bulletin), version)
+    shown = with_region_name(await page.rpc.call(notify.get_bulletin, str(bulletin), version))
     if shown["status"] == "withdrawn":
         return page.render("bulletins/bulletin_withdrawn.html", 410, bulletin=shown)
     base_url = page.state.settings.base_url

@@ -1,5 +1,5 @@
 """Case search: staff search for the number of a case, a phone or an identity document in one field. A case is also
-found by the number that a department's system or a partner has for it.
+found by the number that a department's system or a partner has for it. A message's number leads to the message.
 
 The search is posted, so that personal numbers are not in URLs, logs or the browser's history.
 """
@@ -13,7 +13,9 @@ from starlette.responses import RedirectResponse, Response
 from stdnum import luhn
 
 from chassis.domain.responses.cases import FoundCases
+from chassis.util import readable_codes
 from gateway.http.lazy_routes import Router
+from gateway.rpc.methods import rating
 from gateway.usecases import case_search
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts import typed
@@ -54,6 +56,8 @@ async def find(page: Page, text: str, otherwise: str | None = None) -> Response:
             return _redirect_to_case(number)
         found = await case_search.find_by_any(page.rpc, page.signed_in.actor, text[:MAX_NUMBER])
     except InvalidInput:
+        if message := await _find_message(page, text[:MAX_NUMBER]):
+            return RedirectResponse(f"/work/messages/{message}", 303)
         if otherwise and not _OF_PERSON.search(typed.digits(text)):
             return RedirectResponse(otherwise, 303)
         return _page(page, 422, error="format")
@@ -62,6 +66,13 @@ async def find(page: Page, text: str, otherwise: str | None = None) -> Response:
     if len(found["items"]) == 1 and "named_in" not in found:
         return _redirect_to_case(found["items"][0]["number"])
     return _page(page, found=found)
+
+
+async def _find_message(page: Page, text: str) -> str | None:
+    if not page.signed_in.actor.has_role("officer") or not readable_codes.has_code(text):
+        return None
+    number: str | None = await page.call_as_oneself(rating.get_message_number, text)
+    return number
 
 
 async def _find_company(page: Page, text: str) -> Response:

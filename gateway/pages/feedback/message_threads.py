@@ -18,6 +18,7 @@ from gateway.pages.feedback.message_form import department_names
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
 from gateway.rpc.methods import cases, rating
 from gateway.usecases.message_routing import find_department
+from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.edit_conflicts import LAST_READ, revision_read, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error, problem_of
@@ -28,7 +29,7 @@ own = Router(prefix="/messages")
 work = Router(prefix="/work/messages")
 
 PAGE_SIZE: Final = 20
-SHOWN: Final = ("all", "mine")
+SHOWN: Final = ("all", "mine", "to-publish", "dissatisfied", "closed")
 SCORES: Final = ("5", "4", "3", "2", "1")
 TYPED: Final = ("note", "department", "competent", "into", "solved", "score")
 FIELD_OF: Final = {"/action": "actions", "/to": "department"}
@@ -139,6 +140,8 @@ async def _act(page: Page, message_id: str, back: str) -> Response:
         # without an action, somebody has pressed Enter in a field, so show the form with what was typed
         errors = {"pictures": picture_error} if picture_error else {}
         return await _show(page, message_id, 422 if errors else 200, errors, posted, pictures)
+    if action == "withdraw" and not is_confirmed(posted):
+        return await _confirm_withdrawal(page, message_id, posted)
     try:
         note = with_standard_text(posted, "note")
         details = await _details(page, posted, action) | {"pictures": pictures}
@@ -175,6 +178,23 @@ async def _act(page: Page, message_id: str, back: str) -> Response:
         return await _show(page, message_id, 429, errors, posted, pictures)
     # this department may no longer read a message that it has forwarded
     return RedirectResponse("/work/messages" if action == "hand_on" else back, 303)
+
+
+async def _confirm_withdrawal(page: Page, message_id: str, posted: FormData) -> Response:
+    message = await page.call(rating.get_message, message_id)
+    if "withdraw" not in message["actions"]:
+        return await _show(page, message_id, 409, {"actions": page.translate("message.too-late")})
+    path = f"{own.prefix}/{message_id}"
+    question = Confirmation(
+        title=page.translate("message.withdraw-title", number=message_id),
+        ends=[page.translate("message.withdraw-ends")],
+        button=page.translate("message-action.withdraw"),
+        keep=page.translate("sure.go-back"),
+        action_url=path,
+        page=path,
+        fields=fields_of(posted),
+    )
+    return render_confirmation(page, question)
 
 
 async def _details(page: Page, posted: FormData, action: str) -> dict[str, Any]:

@@ -33,6 +33,7 @@ COLUMNS: Final = {
     "rectifications": ("item", "score", "case", "hall", "department", "status", "due-on", "officer", "place"),
     "place-ratings": ("place", "month", "rated", "good-rate", "complaints", "praise", "open", "public"),
     "open-messages": ("message", "kind", "written", "case", "status", "due-on", "officer"),
+    "answered-messages": ("message", "kind", "written", "case", "status", "score"),
     "messages": ("message", "kind", "written", "text"),
     "ratings": ("written", "case", "item", "score", "reasons", "text"),
 }
@@ -107,18 +108,19 @@ async def download_messages(page: ThisPage, shown: Filter = "") -> Response:
     chosen, name = shown if shown in message_threads.SHOWN else message_threads.SHOWN[0], page.signed_in.name
     found, is_all = await _read(lambda cursor: page.call(rating.list_message_work, chosen, cursor, PAGE_SIZE, name))
     translate = page.translate
-    rows: list[Row] = [
-        [
-            each["id"],
-            translate.word("message-kind", each["kind"]),
-            datetime.fromisoformat(each["created_at"]).astimezone(page.state.zone),
-            each["case"],
-            translate.word("message-status", each["status"]),
-            *_work(translate, each),
-        ]
-        for each in found
-    ]
-    return await _file(page, "open-messages", rows, is_all)
+    is_open = chosen in ("all", "mine")
+    rows: list[Row] = []
+    for message in found:
+        written = datetime.fromisoformat(message["created_at"]).astimezone(page.state.zone)
+        status = translate.word("message-status", message["status"])
+        if message["outcome"]:
+            status = translate.word("message-outcome", message["outcome"])
+        row = [message["id"], translate.word("message-kind", message["kind"]), written, message["case"], status]
+        if is_open:
+            rows.append([*row, *_work(translate, message)])
+        else:
+            rows.append([*row, message["score"] and translate.word("score", message["score"])])
+    return await _file(page, "open-messages" if is_open else "answered-messages", rows, is_all)
 
 
 @router.get("/work/said.xlsx")

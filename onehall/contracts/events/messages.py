@@ -58,6 +58,12 @@ class MessageAnswered(MessageEvent):
     type = "message.answered"
 
 
+class MessageCorrected(MessageEvent):
+    """The department has corrected its answer to the citizen's message."""
+
+    type = "message.corrected"
+
+
 class MessageReferred(MessageEvent):
     """The citizen's message is not for any department here. The answer names who is competent."""
 
@@ -100,6 +106,26 @@ class MessageEscalated(Event):
     region: str
     level: int
     role: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice
+
+
+@dataclass(frozen=True, slots=True)
+class MessageDissatisfied(Event):
+    """The writer has closed a message as not solved, or with a bad score. `account` is the officer who has answered."""
+
+    type = "message.dissatisfied"
+    source = "rating"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    message: str
+    department: str
+    region: str
+    account: str
 
     @property
     def subject(self) -> str:

@@ -14,7 +14,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound
 from onehall.contracts.events import ItemChanged
-from services.notify.bulletins import cross_posts, domain, file_store, store
+from services.notify.bulletins import cross_posts, domain, file_store, review_notices, store
 from services.notify.bulletins.domain import BulletinState
 from services.notify.bulletins.validation import CHANGE
 from services.notify.city import current_successors, list_inherited
@@ -96,15 +96,21 @@ def lock(session: Session, actor: Actor, bulletin: str) -> BulletinState:
     return state
 
 
-def _submit(session: Session, state: BulletinState, _: Actor, __: str | None, ___: datetime) -> None:
+def _submit(session: Session, state: BulletinState, actor: Actor, _: str | None, now: datetime) -> None:
     has_picture = any(file["kind"] == "picture" for file in state.content.get("files", ()))
     if cross_posts.WECHAT in state.content.get("post_to", ()) and not has_picture:
         raise InvalidInput([{"pointer": "/post_to", "rule": "pictureNeeded", "value": None}])
     store.set_status(session, state, domain.SUBMITTED)
+    review_notices.request_approval(session, state, actor.subject, now)
 
 
-def _return(session: Session, state: BulletinState, _: Actor, __: str | None, ___: datetime) -> None:
-    store.set_status(session, state, domain.DRAFT)
+def _return(session: Session, state: BulletinState, actor: Actor, reason: str | None, now: datetime) -> None:
+    """Make a bulletin a draft again. Only its sole author need not say why, because nobody else has to know."""
+    cleaned_reason = None
+    if reason or state.authors != (actor.subject,):
+        cleaned_reason = _require_reason(reason, "/return_reason")
+    store.set_status(session, state, domain.DRAFT, return_reason=cleaned_reason)
+    review_notices.report_return(session, state, actor.subject, now)
 
 
 def _discard(session: Session, state: BulletinState, _: Actor, __: str | None, ___: datetime) -> None:
@@ -125,12 +131,16 @@ def _correct(session: Session, state: BulletinState, actor: Actor, _: str | None
 
 
 def _withdraw(session: Session, state: BulletinState, actor: Actor, reason: str | None, now: datetime) -> None:
+    store.withdraw(session, state, actor.subject, _require_reason(reason, "/reason"), now)
+
+
+def _require_reason(reason: str | None, pointer: str) -> str:
     cleaned_reason = typed.text(reason or "")
     if not cleaned_reason:
-        raise InvalidInput([{"pointer": "/reason", "rule": "required", "value": None}])
+        raise InvalidInput([{"pointer": pointer, "rule": "required", "value": None}])
     if len(cleaned_reason) > MAX_REASON:
-        raise InvalidInput([{"pointer": "/reason", "rule": "maxLength", "value": MAX_REASON}])
-    store.withdraw(session, state, actor.subject, cleaned_reason, now)
+        raise InvalidInput([{"pointer": pointer, "rule": "maxLength", "value": MAX_REASON}])
+    return cleaned_reason
 
 
 _ACTIONS: Mapping[str, Callable[[Session, BulletinState, Actor, str | None, datetime], None]] = {

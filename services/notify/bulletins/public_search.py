@@ -11,6 +11,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.search_filter import encode_search, matches_search
 from services.notify.city import current_successors, list_inherited
 
 MAX_TOPICS: Final = 30
@@ -31,7 +32,7 @@ _LIST = text(
         AND (CAST(:kind AS text) IS NULL OR v.content ->> 'kind' = :kind)
         AND (CAST(:topic AS text) IS NULL OR jsonb_exists(v.content -> 'topics', :topic))
         AND (CAST(:item AS text) IS NULL OR jsonb_exists(v.content -> 'items', :item))
-        AND NOT EXISTS (SELECT FROM unnest(CAST(:words AS text[])) AS word WHERE strpos(v.words, word) = 0)
+        AND {matches_search("v.words")}
         AND (CAST(:at AS timestamptz) IS NULL OR (b.updated_at, b.id) < (:at, CAST(:id AS uuid)))
     ORDER BY b.updated_at DESC, b.id DESC LIMIT :limit
     """
@@ -56,7 +57,7 @@ _TOPICS = text(
 
 @dataclass(frozen=True, slots=True)
 class Filters:
-    """The filters of a search for bulletins. A field that is None sets no condition. A bulletin must contain all words
+    """The filters of a search for bulletins. A field that is None sets no condition. A bulletin must match all words
     of `q`. A `department` also finds the bulletins that it has inherited."""
 
     q: str | None = None
@@ -71,8 +72,8 @@ def list_rows(session: Session, filters: Filters, after: tuple[datetime, str] | 
     at, bulletin = after or (None, None)
     values = {name: getattr(filters, name) for name in ("kind", "department", "topic", "item")}
     values["departments"] = list_inherited(filters.department or "")
-    words = (filters.q or "").casefold().split()
-    return session.execute(_LIST, values | {"words": words, "at": at, "id": bulletin, "limit": limit}).all()
+    values["search"] = encode_search(filters.q)
+    return session.execute(_LIST, values | {"at": at, "id": bulletin, "limit": limit}).all()
 
 
 def get_row(session: Session, bulletin: str, version: int | None) -> Any:

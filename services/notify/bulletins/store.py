@@ -18,12 +18,14 @@ _ADD_VERSION = text(
     "INSERT INTO bulletin_versions (bulletin, version, status, content, words, authors)"
     " VALUES (:id, :version, 'draft', CAST(:content AS jsonb), :words, :authors)"
 )
+# the last version of a withdrawn bulletin is the one that people have read, and not an unfinished correction
 _LATEST = """
     SELECT CAST(b.id AS text) AS id, b.department, b.revision, b.public, b.withdrawn_at IS NOT NULL AS is_withdrawn,
-        v.version, v.status AS version_status, v.authors, v.content,
+        v.version, v.status AS version_status, v.authors, v.content, v.return_reason,
         b.published_at, b.updated_at, b.withdrawn_at, b.reason, b.changed_at
     FROM bulletins b JOIN LATERAL (
-        SELECT * FROM bulletin_versions WHERE bulletin = b.id ORDER BY version DESC LIMIT 1
+        SELECT * FROM bulletin_versions WHERE bulletin = b.id AND (b.withdrawn_at IS NULL OR version = b.public)
+        ORDER BY version DESC LIMIT 1
     ) v ON true
 """
 _GET = text(f"{_LATEST} WHERE b.id = CAST(:id AS uuid)")
@@ -33,7 +35,8 @@ _SAVE = text(
     " WHERE bulletin = :id AND version = :version"
 )
 _SET_STATUS = text(
-    "UPDATE bulletin_versions SET status = :status, approver = :approver WHERE bulletin = :id AND version = :version"
+    "UPDATE bulletin_versions SET status = :status, approver = :approver, return_reason = :return_reason"
+    " WHERE bulletin = :id AND version = :version"
 )
 _DISCARD = text("DELETE FROM bulletin_versions WHERE bulletin = :id AND version = :version")
 _DELETE = text("DELETE FROM bulletins WHERE id = :id AND public IS NULL")
@@ -107,8 +110,10 @@ def save(session: Session, state: BulletinState, content: dict[str, Any], author
     _change(session, _SAVE, state, authors=list(authors), **_dumped(content))
 
 
-def set_status(session: Session, state: BulletinState, status: str, approver: str | None = None) -> None:
-    _change(session, _SET_STATUS, state, status=status, approver=approver)
+def set_status(
+    session: Session, state: BulletinState, status: str, approver: str | None = None, return_reason: str | None = None
+) -> None:
+    _change(session, _SET_STATUS, state, status=status, approver=approver, return_reason=return_reason)
 
 
 def discard(session: Session, state: BulletinState) -> None:

@@ -57,6 +57,8 @@ def of_department(row: Any, state: BulletinState, names_of: NamesOf) -> dict[str
         "is_public": state.public is not None and not state.is_withdrawn,
         "kind": state.content["kind"],
         "title": titles,
+        "region": state.content["region"],
+        "is_returned": row.return_reason is not None,
         "publish_at": state.content["publish_at"],
         "changed_at": time_view(row.changed_at),
     }

@@ -13,6 +13,7 @@ from chassis.db.database import Database, Session, at_end
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import (
     CaseEscalated,
+    MessageDissatisfied,
     MessageEscalated,
     RectificationEscalated,
     StaffAdded,
@@ -76,6 +77,19 @@ def save_of_message(session: Session, envelope: Envelope) -> None:
         raise TypeError(f"{envelope.type} is no escalation of a message")
     region = None if event.region == "-" else event.region
     about = (envelope.id, event.message, "", event.department, event.role, envelope.time, region)
+    store.add(session, Escalation(*about, told=envelope.type))
+
+
+def notify_of_dissatisfied_writer(session: Session, envelope: Envelope) -> None:
+    """Notify the officer whose answer has not helped, and save the same message for the supervisors."""
+    event = envelope.data
+    if not isinstance(event, MessageDissatisfied):
+        raise TypeError(f"{envelope.type} is no opinion on an answer")
+    if event.account != "-":
+        notice = messages.Notice(envelope.id, envelope.type, event.account, envelope.time, event.message)
+        messages.add_notification(session, notice, DEFAULT_CHANNELS)
+    region = None if event.region == "-" else event.region
+    about = (envelope.id, event.message, "", event.department, SUPERVISOR, envelope.time, region)
     store.add(session, Escalation(*about, told=envelope.type))
 
 
@@ -177,7 +191,13 @@ def _can_go_to_nobody(subject: str) -> bool:
     if kind_of(subject).audience is Audience.DEPARTMENT:
         # a department without officers still has the case in its worklist
         return True
-    return subject in (UNSTAFFED, WebhookFailed.type, StaffAdded.type, WorkPaymentUnconfirmed.type)
+    return subject in (
+        UNSTAFFED,
+        WebhookFailed.type,
+        StaffAdded.type,
+        WorkPaymentUnconfirmed.type,
+        MessageDissatisfied.type,
+    )
 
 
 def _readdress(escalation: Escalation) -> Escalation:
@@ -203,7 +223,7 @@ def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[st
         return escalation.told, people
     if escalation.told == WebhookFailed.type:
         return WebhookFailed.type, staff_of(OFFICER, escalation.department, None)
-    if escalation.told in (WorkPaymentUnconfirmed.type, WorkCopiesRemain.type):
+    if escalation.told in (WorkPaymentUnconfirmed.type, WorkCopiesRemain.type, MessageDissatisfied.type):
         return escalation.told, staff_of(OFFICER, escalation.department, escalation.region)
     log.warning(
         "the department %s has nobody with the role %s, so operators are told that its work is overdue",
@@ -224,6 +244,8 @@ def _notify(database: Database, escalation: Escalation, subject: str, people: li
             _plan(session, chat, escalation.region, mornings, is_department=True)
         channels = [MAIL] if subject == OF_NOBODY else DEFAULT_CHANNELS
         for person in people:
+            if person in escalation.excluded:
+                continue
             notice = messages.Notice(escalation.event_id, subject, person, *about)
             _notify_one(session, notice, channels, escalation.region, mornings)
 

@@ -4,7 +4,7 @@ people are."""
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields
 from datetime import datetime
 
 from sqlalchemy import text
@@ -20,6 +20,7 @@ class Escalation:
     - `department`: the department that has to act. If the role is that of operators, it is only named in the text.
     - `told`: the template key, which says what has happened: a case or a rating was escalated, or a case was passed to
       the department.
+    - `excluded`: the accounts that have the role, but do not get the message.
     """
 
     event_id: str
@@ -30,12 +31,14 @@ class Escalation:
     at: datetime
     region: str | None = None
     told: str = "case.escalated"
+    excluded: list[str] = field(default_factory=list)
 
 
-_FIELDS = tuple(field.name for field in fields(Escalation))
+_FIELDS = tuple(column.name for column in fields(Escalation))
 _ADD = text(
-    "INSERT INTO escalations (event_id, number, item, department, role, at, region, told)"
-    " VALUES (CAST(:event_id AS uuid), :number, :item, :department, :role, :at, :region, :told) ON CONFLICT DO NOTHING"
+    "INSERT INTO escalations (event_id, number, item, department, role, at, region, told, excluded)"
+    " VALUES (CAST(:event_id AS uuid), :number, :item, :department, :role, :at, :region, :told, :excluded)"
+    " ON CONFLICT DO NOTHING"
 )
 # a CTE, because a joined subselect with LIMIT and FOR UPDATE may run more than once
 _CLAIM = text(
@@ -47,7 +50,7 @@ _CLAIM = text(
     UPDATE escalations AS e SET next_attempt_at = now() + make_interval(secs => :lease)
     FROM due WHERE e.event_id = due.event_id
     RETURNING CAST(e.event_id AS text) AS event_id, e.number, e.item, e.department, e.role, e.at, e.region,
-        e.told
+        e.told, e.excluded
     """
 )
 _LATER = text(

@@ -34,12 +34,13 @@ class Reference(Enum):
     SUCCESSOR = "the service item that replaces a withdrawn one, if there is one"
     BLANK = "a paper form by its SHA-256, unless the service item itself is reviewed"
     SUBSCRIPTION = "a department's subscription by its name"
+    BULLETIN = "a bulletin by its id"
     NOTHING = "there is no number"
 
     @property
     def is_quotable(self) -> bool:
         """Whether the number fits into a provider's approved text."""
-        return self not in (Reference.BLANK, Reference.SUBSCRIPTION)
+        return self not in (Reference.BLANK, Reference.SUBSCRIPTION, Reference.BULLETIN)
 
 
 class AtNight(Enum):

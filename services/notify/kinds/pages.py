@@ -52,6 +52,7 @@ WORK_MESSAGE: Final = Page("/work/messages/{number}")
 WORK_RECTIFICATIONS: Final = Page("/work/rectifications")
 GUARDIANSHIPS: Final = Page("/hall/guardianships")
 DEPARTMENT: Final = Page("/department/")
+BULLETIN: Final = Page("/department/bulletins/{number}", path_without_number="/department/bulletins")
 NEW_STAFF: Final = Page("/department/new-staff")
 REVIEW: Final = Page("/department/online-forms/{number}/review", path_without_number="/department/items/{item}/review")
 

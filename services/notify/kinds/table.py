@@ -34,6 +34,8 @@ MEMBER_REMOVED: Final = "company.member-removed"
 RIGHTS_CHANGED: Final = "company.rights-changed"
 REPLY_NOT_COUNTED: Final = "rating.reply-not-counted"
 UNSTAFFED: Final = "work.unstaffed"
+BULLETIN_SUBMITTED: Final = "work.bulletin-submitted"
+BULLETIN_RETURNED: Final = "work.bulletin-returned"
 OF_NOBODY: Final = "work.escalating-department"
 
 _IN_HAND: Final = ("submitted", "accepted")
@@ -248,6 +250,7 @@ OF_MESSAGES: Final = _by_name(
     Kind("message.prolonged", PROGRESS, Audience.PERSON, pages.MESSAGE, fields.NUMBER, Reference.MESSAGE),
     Kind("message.merged", PROGRESS, Audience.PERSON, pages.MESSAGE, fields.NUMBER, Reference.MESSAGE),
     Kind("message.answered", ACTION, Audience.PERSON, pages.MESSAGE, fields.NUMBER, Reference.MESSAGE),
+    Kind("message.corrected", ACTION, Audience.PERSON, pages.MESSAGE, fields.NUMBER, Reference.MESSAGE),
     Kind("message.referred", ACTION, Audience.PERSON, pages.MESSAGE, fields.NUMBER, Reference.MESSAGE),
     Kind("message.closed", PROGRESS, Audience.PERSON, pages.MESSAGE, fields.NUMBER, Reference.MESSAGE,
          at_night=AtNight.WAITS),
@@ -354,10 +357,13 @@ TO_STAFF: Final = _by_name(
          is_about_opinion=True),
     Kind("work.opinion-ended-department", WORK, Audience.DEPARTMENT, pages.OPINIONS, fields.CASE, Reference.CASE,
          is_about_opinion=True),
+    Kind("message.dissatisfied", WORK, Audience.SUPERVISORS, pages.WORK_MESSAGE, fields.NUMBER, Reference.MESSAGE),
     Kind("work.item-review-wanted", WORK, Audience.OFFICER, pages.REVIEW, fields.ITEM, Reference.BLANK),
     Kind("work.item-published", WORK, Audience.OFFICER, pages.REVIEW, fields.ITEM, Reference.BLANK),
     Kind("work.item-returned", WORK, Audience.OFFICER, pages.REVIEW, fields.ITEM, Reference.BLANK),
     Kind("work.item-failed", ACTION, Audience.OFFICER, pages.REVIEW, fields.ITEM, Reference.BLANK),
+    Kind(BULLETIN_SUBMITTED, WORK, Audience.DEPARTMENT, pages.BULLETIN, fields.LINK, Reference.BULLETIN),
+    Kind(BULLETIN_RETURNED, WORK, Audience.OFFICER, pages.BULLETIN, fields.LINK, Reference.BULLETIN),
     Kind("work.webhook-failed", ACTION, Audience.SUPERVISORS, pages.DEPARTMENT, fields.NUMBER, Reference.SUBSCRIPTION,
          at_night=AtNight.WAITS),
     Kind("work.copies-remain", ACTION, Audience.SUPERVISORS, pages.CASE, fields.CASE, Reference.CASE,

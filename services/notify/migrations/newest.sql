@@ -41,6 +41,7 @@ CREATE TABLE bulletin_versions (
     authors text[] NOT NULL,
     approver text,
     published_at timestamp with time zone,
+    return_reason text,
     CONSTRAINT bulletin_versions_check CHECK ((approver <> ALL (authors))),
     CONSTRAINT bulletin_versions_check1 CHECK (((status = 'published'::text) = (published_at IS NOT NULL))),
     CONSTRAINT bulletin_versions_status_check CHECK ((status = ANY (ARRAY['draft'::text, 'submitted'::text, 'approved'::text, 'published'::text])))
@@ -151,7 +152,8 @@ CREATE TABLE escalations (
     at timestamp with time zone NOT NULL,
     next_attempt_at timestamp with time zone DEFAULT now() NOT NULL,
     region text,
-    told text DEFAULT 'case.escalated'::text NOT NULL
+    told text DEFAULT 'case.escalated'::text NOT NULL,
+    excluded text[] DEFAULT '{}'::text[] NOT NULL
 );
 
 CREATE TABLE inbox_conflicts (
@@ -289,7 +291,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0045');
+INSERT INTO alembic_version VALUES ('0046');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);

@@ -10,8 +10,9 @@ from services.notify.bulletins import cross_posts, public_search
 from services.notify.bulletins.item_change_rendering import more_at_the_source
 from services.notify.channels.base import Article, Message
 from services.notify.channels.wechat_articles import IN_PROGRESS
+from services.notify.city import region_name
 from services.notify.locales import LOCALES
-from services.notify.rendering import Text
+from services.notify.rendering import Text, in_language
 from services.notify.sender.content_lookup import NotWanted, RetryPolicy
 from services.notify.sender.delivery_attempt_types import Claim
 
@@ -38,6 +39,9 @@ class Bulletins:
         texts = row.content["texts"] if row else {}
         language = next((each for each in LOCALES if each in texts), LOCALES[0])
         translation = texts.get(language, {"title": "", "text": ""})
+        title = translation["title"]
+        if row and (region := row.content["region"]):
+            title = f"[{in_language(region_name(region), language) or region}] {title}"
         here = f"/bulletins/{claim.recipient}"
         # each version has a link of its own, by which its post can be found again
         link = f"{self._base_url}{here}?posted={claim.text_version}"
@@ -47,7 +51,7 @@ class Bulletins:
             claim.id,
             claim.recipient,
             language,
-            Text(translation["title"], translation["text"]),
+            Text(title, translation["text"]),
             claim.created_at,
             claim.event,
             (more_at_the_source(language),),

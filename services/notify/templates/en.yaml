@@ -126,6 +126,7 @@ short-subjects:
   message.prolonged: Answer takes longer
   message.merged: Others wrote, too
   message.answered: Message answered
+  message.corrected: Answer corrected
   message.referred: Ask another office
   message.closed: Message closed
   message.published: Answer published
@@ -154,6 +155,7 @@ short-subjects:
   case.escalated: Overdue case
   case.escalated-further: Overdue case
   case.escalated-unattended: Overdue case
+  message.dissatisfied: Answer did not help
   message.escalated: Overdue message
   message.escalated-further: Overdue message
   message.escalated-unattended: Overdue message
@@ -177,6 +179,8 @@ short-subjects:
   work.unstaffed-further: Service lacks staff
   work.item-review-wanted: Change needs review
   work.item-published: Change published
+  work.bulletin-submitted: Bulletin to approve
+  work.bulletin-returned: Bulletin returned
   work.item-returned: Change returned
   work.item-failed: Change not published
   work.opinion-wanted: Opinion wanted
@@ -473,6 +477,20 @@ events:
       The change to "{{ item }}" was approved and is published.
 
       Open cases keep their version.
+
+  work.bulletin-submitted:
+    subject: "A bulletin waits for approval"
+    body: |
+      A colleague has written a bulletin. It is published only after somebody else approves it.
+
+      Read it, and approve it or return it with your reason.
+
+  work.bulletin-returned:
+    subject: "Your bulletin was returned"
+    body: |
+      A colleague has returned a bulletin that you wrote. This version is not published.
+
+      Open the bulletin to read why. Then correct it, and submit it again.
 
   work.item-returned:
     subject: "The change was returned: {{ item }}"
@@ -1066,6 +1084,13 @@ events:
 
       Please open your message, and tell us whether the answer has helped you. You can also ask another question there. If you do not reply, the message is closed after the day that its page shows.
 
+  message.corrected:
+    subject: "The department has corrected its answer"
+    body: |
+      The department has corrected its answer to your message {{ number }}.
+
+      Please open your message, and read the new answer. You can also ask another question there.
+
   message.referred:
     subject: "Another office is responsible for this: see who to ask"
     body: |
@@ -1095,6 +1120,13 @@ events:
       Open your message to read the reason. The answer to you stays the same, and you do not need to do anything.
 
   # to who has the role in the department
+  message.dissatisfied:
+    subject: "An answer has not helped ({{ number }})"
+    body: |
+      The writer of message {{ number }} says that the problem is not solved, or is dissatisfied with the answer.
+
+      Open the message to see their score. If you can help further, correct the answer there.
+
   message.escalated:
     subject: "Overdue message, please follow up ({{ number }})"
     body: |

@@ -348,6 +348,20 @@ events:
 
       在办的办件仍按原来的版本办理。
 
+  work.bulletin-submitted:
+    subject: "有一条公告待审核"
+    body: |
+      同事起草了一条公告，须由其他人审核后才能发布。
+
+      请阅读公告，审核通过，或写明原因后退回。
+
+  work.bulletin-returned:
+    subject: "您起草的公告被退回"
+    body: |
+      同事退回了您起草的公告，这一稿没有发布。
+
+      请打开公告查看退回原因，改好后重新提交。
+
   work.item-returned:
     subject: "事项的修改被退回：{{ item }}"
     body: |
@@ -940,6 +954,13 @@ events:
 
       请在留言页面告诉我们问题是否解决；如果还有疑问，可以接着问。如果您一直没有回复，过了页面上写明的日期，留言会自动结束。
 
+  message.corrected:
+    subject: "部门更正了对您留言的答复"
+    body: |
+      部门更正了对您的留言 {{ number }} 的答复。
+
+      请在留言页面查看新的答复；如果还有疑问，可以接着问。
+
   message.referred:
     subject: "您反映的事由其他单位负责，请看该找哪里"
     body: |
@@ -969,6 +990,13 @@ events:
       原因写在留言页面上。给您的答复不受影响，您什么都不用做。
 
   # to who has the role in the department
+  message.dissatisfied:
+    subject: "留言人认为答复没有帮助（{{ number }}）"
+    body: |
+      留言 {{ number }} 的留言人表示问题没有解决，或对答复不满意。
+
+      请打开留言页面查看评价。如果还能提供帮助，请在该页面更正答复。
+
   message.escalated:
     subject: "留言超期未答复，请督办（{{ number }}）"
     body: |

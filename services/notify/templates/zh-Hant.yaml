@@ -348,6 +348,20 @@ events:
 
       在辦的辦件仍按原來的版本辦理。
 
+  work.bulletin-submitted:
+    subject: "有一則公告待審核"
+    body: |
+      同事起草了一則公告，須由其他人審核後才能發佈。
+
+      請閱讀公告，審核通過，或寫明原因後退回。
+
+  work.bulletin-returned:
+    subject: "您撰寫的公告被退回"
+    body: |
+      同事退回了您撰寫的公告，這一稿沒有發佈。
+
+      請開啟公告查看退回原因，改好後重新提交。
+
   work.item-returned:
     subject: "事項的修改被退回：{{ item }}"
     body: |
@@ -940,6 +954,13 @@ events:
 
       請在留言頁面告訴我們問題是否解決；如果還有疑問，可以繼續提問。如果您一直沒有回覆，過了頁面上寫明的日期，留言會自動結束。
 
+  message.corrected:
+    subject: "部門更正了對您留言的答覆"
+    body: |
+      部門更正了對您的留言 {{ number }} 的答覆。
+
+      請在留言頁面查看新的答覆；如果還有疑問，可以繼續提問。
+
   message.referred:
     subject: "您反映的事由其他單位負責，請看該找哪裏"
     body: |
@@ -969,6 +990,13 @@ events:
       原因寫在留言頁面上。給您的答覆不受影響，您不用做任何事。
 
   # to who has the role in the department
+  message.dissatisfied:
+    subject: "留言人認為答覆沒有幫助（{{ number }}）"
+    body: |
+      留言 {{ number }} 的留言人表示問題沒有解決，或對答覆不滿意。
+
+      請開啟留言頁面查看評價。如果還能提供幫助，請在該頁面更正答覆。
+
   message.escalated:
     subject: "留言逾期未答覆，請督辦（{{ number }}）"
     body: |

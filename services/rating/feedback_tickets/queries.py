@@ -46,7 +46,7 @@ def list_work(
     supervisors get it, because nobody else may open it. `view` is a function that returns what the list shows of each
     ticket. The default is `ticket_view`.
     """
-    competence = _require_department(tx.actor)
+    competence = require_department(tx.actor)
     if shown is not None and shown not in FILTERS:
         raise InvalidInput([Fault(pointer="/show", rule="enum", value=list(FILTERS))])
     size, after = require_limit(limit), _parse_cursor_key(decode(cursor, _is_cursor_key))
@@ -62,12 +62,12 @@ def list_work(
 def count_work(tx: Transaction) -> dict[str, int]:
     """Return how much open work the officer is competent for, at most `MAX_COUNTED` of each kind: citizens' messages,
     and rectifications after bad ratings."""
-    competence = _require_department(tx.actor)
+    competence = require_department(tx.actor)
     kinds = (MESSAGE, RECTIFICATION)
     return store.count_open(tx.session, kinds, competence, township_or_area(tx.actor), tx.actor.represents, MAX_COUNTED)
 
 
-def _require_department(actor: Actor) -> Competence:
+def require_department(actor: Actor) -> Competence:
     """Return the competence of the department for which the actor works as an officer.
 
     Raise `NotPermitted` for anybody else.

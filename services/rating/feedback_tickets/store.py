@@ -68,6 +68,12 @@ def _open_of(whose: str) -> str:
     """  # noqa: S608 - the names are our own
 
 
+def select_of_department(condition: str) -> str:
+    """Return a query for the tickets that an officer may open and that meet the SQL `condition`."""
+    competent = f"{in_department()} AND {in_township()} AND {_HAS_NO_CONFLICT}"
+    return f"SELECT {_LISTED} FROM matters WHERE {competent} AND {condition}"  # noqa: S608 - the names are our own
+
+
 _OPEN = text(_open_of(in_department()))
 _TO_REVIEW = text(_open_of(in_department("reviewer", item="NULL")))
 _UNDER_REVIEW = text(

@@ -20,6 +20,7 @@ from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from onehall.contracts.events import (
     MessageAnswered,
     MessageClosed,
+    MessageCorrected,
     MessageHandedOn,
     MessageMerged,
     MessageProlonged,
@@ -33,13 +34,21 @@ from onehall.contracts.successors import office_region
 from services.rating.domain import is_name
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import store as ticket_store
-from services.rating.feedback_tickets.domain import ASKER, DEPARTMENT, MESSAGE, Step, Ticket, parties_of, require_text
+from services.rating.feedback_tickets.domain import (
+    ASKER,
+    DEPARTMENT,
+    MESSAGE,
+    Entry,
+    Step,
+    Ticket,
+    parties_of,
+    require_text,
+)
 from services.rating.feedback_tickets.staff_departure import keeps, require_at_work
-from services.rating.messages import domain, store
+from services.rating.messages import domain, publication, store
 from services.rating.messages.domain import Message
-from services.rating.messages.events import emit
-from services.rating.messages.pii_detection import ID_NUMBER, find_identifying
-from services.rating.messages.queries import SILENCE, described, list_actions, require_readable, texts_of
+from services.rating.messages.events import emit, emit_dissatisfied
+from services.rating.messages.queries import SILENCE, described, list_actions, require_readable
 from services.rating.messages.submission import enforce_rate_limit
 from services.rating.pictures import commands as pictures
 from services.rating.pictures.commands import require_pictures
@@ -169,12 +178,33 @@ def _claim(ctx: ActionContext) -> None:
 
 def _answer(ctx: ActionContext) -> None:
     tx = ctx.tx
-    for ticket in (ctx.ticket, *(ticket for ticket, _ in _release_merged(ctx))):
+    for ticket, message in ((ctx.ticket, ctx.message), *_release_merged(ctx)):
+        publication.remove_outdated_copy(tx, message)
         answered = _take(tx, ticket, "answer", ctx.step, ctx.text)
         days = tx.settings.message_silence_days
         silent = end_of(tx.working_day(ticket.region, days))
         job_scheduler.at(tx.session, silent, SILENCE, ticket.id, deadline_data(tx.calendars, tx.today, days))
         emit(tx, answered, MessageAnswered)
+
+
+def _correct(ctx: ActionContext) -> None:
+    """Replace the last answer. The history keeps both texts, but the public reads only the new one."""
+    _require_possible(ctx)
+    corrected = ctx.take()
+    if ctx.message.publication == domain.PUBLISHED:
+        publication.require_checked([ctx.text or ""], is_checked=ctx.details.get("checked") is True)
+        history = ticket_store.list_entries(ctx.tx, corrected.id)
+        publication.save_copy(ctx.tx, corrected, publication.list_texts(history))
+    emit(ctx.tx, corrected, MessageCorrected)
+
+
+def _require_possible(ctx: ActionContext) -> list[Entry]:
+    """Raise `ActionNotAllowed` if the texts of the message rule the action out. Return its history."""
+    history = ticket_store.list_entries(ctx.tx, ctx.ticket.id)
+    possible = list_actions(ctx.tx.actor, ctx.ticket, ctx.message, history)
+    if ctx.name not in possible:
+        raise ActionNotAllowed(ctx.name, ctx.ticket.status, possible)
+    return history
 
 
 def _refer(ctx: ActionContext) -> None:
@@ -349,7 +379,9 @@ def _ask(ctx: ActionContext) -> None:
 def _close(ctx: ActionContext) -> None:
     is_solved, score = domain.require_opinion(ctx.details.get("solved"), ctx.details.get("score"))
     store.save(ctx.tx.session, replace(ctx.message, score=score))
-    ctx.take(outcome=domain.SOLVED if is_solved else domain.UNSOLVED)
+    closed = ctx.take(outcome=domain.SOLVED if is_solved else domain.UNSOLVED)
+    if not is_solved or score <= domain.MAX_BAD_SCORE:
+        emit_dissatisfied(ctx.tx, closed)
 
 
 def _withdraw(ctx: ActionContext) -> None:
@@ -366,22 +398,9 @@ def _publish(ctx: ActionContext) -> None:
     """Publish a question and its answer, word for word. If the text may identify somebody, the officer must have
     checked that first."""
     tx, ticket = ctx.tx, ctx.ticket
-    history = ticket_store.list_entries(tx, ticket.id)
-    possible = list_actions(tx.actor, ticket, ctx.message, history)
-    if ctx.name not in possible:
-        raise ActionNotAllowed(ctx.name, ticket.status, possible)
-    texts = texts_of(history)
-    found = find_identifying(text for _, text in texts)
-    if any(kind == ID_NUMBER for kind, _ in found):
-        raise InvalidInput([Fault(pointer="/action", rule="identifying", value=ID_NUMBER)])
-    if found and ctx.details.get("checked") is not True:
-        raise InvalidInput([Fault(pointer="/checked", rule="identifying", value=None)])
-    entries = [
-        {"is_answer": entry.action == "answer", "on": day_of(entry.at).isoformat(), "text": text}
-        for entry, text in texts
-    ]
-    signed = replace(ticket, department=texts[-1][0].department or ticket.department)
-    store.publish(tx.session, signed, entries, (day_of(ticket.created_at), day_of(texts[-1][0].at)), tx.now)
+    texts = publication.list_texts(_require_possible(ctx))
+    publication.require_checked([public.text for public in texts], is_checked=ctx.details.get("checked") is True)
+    publication.save_copy(tx, ticket, texts)
     store.save(tx.session, replace(ctx.message, publication=domain.PUBLISHED))
     emit(tx, ctx.take(), MessagePublished)
 
@@ -425,6 +444,7 @@ def _release_merged(ctx: ActionContext) -> list[tuple[Ticket, Message]]:
 _DO: Final[Mapping[str, Callable[[ActionContext], None]]] = {
     "claim": _claim,
     "answer": _answer,
+    "correct": _correct,
     "refer": _refer,
     "hand_on": _hand_on,
     "prolong": _prolong,

@@ -42,12 +42,13 @@ PRIVATE, WISHED, PUBLISHED, REFUSED = "private", "wished", "published", "refused
 """Whether everybody may read a message.
 
 The writer chooses first: `PRIVATE`, or `WISHED` if they agree that it is published. An officer then decides:
-`PUBLISHED` or `REFUSED`.
+`PUBLISHED` or `REFUSED`. A further answer makes a published message `WISHED` again.
 """
 
 MAX_ADDRESS: Final = 200
 MAX_COMPETENT: Final = 200
 SCORES: Final = (1, 2, 3, 4, 5)
+MAX_BAD_SCORE: Final = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,6 +98,7 @@ def _steps(days: str) -> Mapping[str, Step]:
         {
             "claim": Step((OPEN,), OPEN, (DEPARTMENT,), keeps_limit=True),
             "answer": Step((OPEN,), ANSWERED, (DEPARTMENT,), needs_text=True),
+            "correct": Step((ANSWERED, CLOSED), "", (DEPARTMENT,), needs_text=True, keeps_limit=True),
             "refer": Step((OPEN,), CLOSED, (DEPARTMENT,)),
             "hand_on": Step((OPEN,), OPEN, (DEPARTMENT,), needs_text=True, keeps_limit=True),
             "prolong": Step((OPEN,), OPEN, (DEPARTMENT,), needs_text=True, keeps_limit=True),
@@ -155,6 +157,7 @@ def _is_left(action: str, ticket: Ticket, message: Message) -> bool:
         "hand_on": message.is_at_front_office or not message.is_handed_on,
         "prolong": not message.is_prolonged and ticket.due_stage < OVERDUE,
         "merge": not message.is_objection,
+        "correct": message.publication == PUBLISHED or ticket.outcome not in (REFERRED, WITHDRAWN),
         "publish": message.publication == WISHED and ticket.outcome not in (REFERRED, WITHDRAWN),
         "refuse_publication": message.publication in (WISHED, PUBLISHED),
         "keep_private": message.publication in (WISHED, PUBLISHED),

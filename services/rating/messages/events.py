@@ -6,7 +6,8 @@ import uuid
 from dataclasses import replace
 
 from chassis.messaging import outbox
-from onehall.contracts.events import MessageEscalated, MessageEvent
+from onehall.contracts.events import MessageDissatisfied, MessageEscalated, MessageEvent
+from services.rating.feedback_tickets import store as ticket_store
 from services.rating.feedback_tickets.domain import OVERDUE, Ticket
 from services.rating.transaction import Transaction
 
@@ -22,6 +23,22 @@ def emit(tx: Transaction, ticket: Ticket, event: type[MessageEvent]) -> None:
     # the writer may work for a department, too, but has written as a citizen
     actor = replace(tx.actor, roles=()) if tx.actor.subject == ticket.asker else tx.actor
     outbox.add(tx.session, notice, sequence=1, actor=actor)
+
+
+def emit_dissatisfied(tx: Transaction, ticket: Ticket) -> None:
+    """Add the event by which staff are notified that their answer has not helped."""
+    answered_by = None
+    for entry in ticket_store.list_entries(tx, ticket.id):
+        if entry.action in ("answer", "correct"):
+            answered_by = entry.actor
+    event = MessageDissatisfied(
+        notice=str(uuid.uuid4()),
+        message=ticket.id,
+        department=ticket.department or "-",
+        region=ticket.region or "-",
+        account=answered_by or "-",
+    )
+    outbox.add(tx.session, event, sequence=1, actor=replace(tx.actor, roles=()))
 
 
 def emit_escalated(tx: Transaction, ticket: Ticket) -> None:

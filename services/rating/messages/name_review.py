@@ -32,12 +32,15 @@ def with_names(transaction: Open, shown: dict[str, Any]) -> dict[str, Any]:
     return shown | {"identifying": [*shown["identifying"], *names]}
 
 
-def require_checked(transaction: Open, message_id: object, details: Mapping[str, Any] | None) -> None:
-    """Raise `InvalidInput` if a message that is to be published has names, and the officer has not checked them."""
+def require_checked(
+    transaction: Open, message_id: object, details: Mapping[str, Any] | None, correction: str | None = None
+) -> None:
+    """Raise `InvalidInput` if a message that is to be published has names, and the officer has not checked them. The
+    same holds for the `correction` of a published answer."""
     if (details or {}).get("checked") is True:
         return
     with transaction() as tx:
-        texts = queries.texts_to_publish(tx, str(message_id))
+        texts = queries.texts_to_publish(tx, str(message_id), correction)
     if _names_in(texts):
         raise InvalidInput([Fault(pointer="/checked", rule="identifying", value=None)])
 

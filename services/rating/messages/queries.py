@@ -11,6 +11,7 @@ from chassis.domain.department_filter import Competence, find_competence
 from chassis.domain.region_filter import township_or_area
 from chassis.domain.text_placeholders import UNREADABLE
 from chassis.domain.working_days import day_of
+from chassis.util import readable_codes
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
@@ -21,9 +22,9 @@ from services.rating.domain import is_name
 from services.rating.feedback_tickets import queries as tickets
 from services.rating.feedback_tickets import staff_names
 from services.rating.feedback_tickets import store as ticket_store
-from services.rating.feedback_tickets.domain import ASKER, MESSAGE, Entry, Ticket, parties_of
+from services.rating.feedback_tickets.domain import ASKER, DEPARTMENT, MESSAGE, Entry, Ticket, parties_of
 from services.rating.feedback_tickets.views import entry_view
-from services.rating.messages import domain, store
+from services.rating.messages import domain, later_lists, publication, store
 from services.rating.messages.domain import Message
 from services.rating.messages.pii_detection import find_identifying
 from services.rating.messages.views import BEGINNING, message_view, published_view
@@ -34,7 +35,7 @@ from services.rating.transaction import Transaction
 SILENCE: Final = "message-silence"
 """The type of the scheduled event that closes an answered message if its writer does not reply."""
 
-SHOWN: Final = (tickets.ALL, tickets.MINE)
+SHOWN: Final = (tickets.ALL, tickets.MINE, *later_lists.NAMES)
 COUNTED_DAYS: Final = 365
 MAX_SEARCH: Final = 200
 MAX_IDS: Final = 500
@@ -94,7 +95,7 @@ def described(tx: Transaction, message_id: str) -> dict[str, Any]:
     shown = with_pictures(tx, shown)
     if ASKER in parties_of(tx.actor, ticket):
         return shown
-    identifying = find_identifying(text for _, text in texts_of(entries)) if "publish" in shown["actions"] else []
+    identifying = find_identifying(_list_public_texts(entries)) if "publish" in shown["actions"] else []
     return shown | {
         "merged_into": message.merged_into,
         "merged": len(store.list_merged(tx.session, ticket.id)),
@@ -106,8 +107,9 @@ def described(tx: Transaction, message_id: str) -> dict[str, Any]:
 def list_actions(actor: Actor, ticket: Ticket, message: Message, entries: list[Entry]) -> list[str]:
     """Return what the actor may do now. A message is published word for word, so not while a text is unreadable."""
     actions = domain.actions_of(actor, ticket, message)
-    if "publish" in actions and any(text == UNREADABLE for _, text in texts_of(entries)):
-        actions.remove("publish")
+    publishing = "correct" if message.publication == domain.PUBLISHED else "publish"
+    if publishing in actions and UNREADABLE in _list_public_texts(entries):
+        actions.remove(publishing)
     return actions
 
 
@@ -140,21 +142,33 @@ def require_readable(actor: Actor, ticket: Ticket | None) -> Ticket:
     return ticket
 
 
-def texts_of(entries: list[Entry]) -> list[tuple[Entry, str]]:
-    """Return the questions and answers of a message that may be published. These are all up to the last answer."""
-    texts = [(entry, entry.text) for entry in entries if entry.action in ("begin", "ask", "answer") and entry.text]
-    answers = [index for index, (entry, _) in enumerate(texts) if entry.action == "answer"]
-    return texts[: answers[-1] + 1] if answers else []
+def _list_public_texts(entries: list[Entry]) -> tuple[str, ...]:
+    return tuple(public.text for public in publication.list_texts(entries))
 
 
-def texts_to_publish(tx: Transaction, message_id: str) -> tuple[str, ...]:
-    """Return the texts of a message that the actor may publish now, and nothing if they may not."""
+def texts_to_publish(tx: Transaction, message_id: str, correction: str | None = None) -> tuple[str, ...]:
+    """Return the texts that become public if the actor publishes a message now, or sends this `correction`. Return
+    nothing if they may not."""
     ticket = ticket_store.load(tx.session, message_id) if is_name(message_id) else None
     if ticket is None or ticket.kind != MESSAGE or not parties_of(tx.actor, ticket):
         return ()
-    if "publish" not in domain.actions_of(tx.actor, ticket, store.load(tx, ticket.id)):
-        return ()
-    return tuple(text for _, text in texts_of(ticket_store.list_entries(tx, ticket.id)))
+    message = store.load(tx, ticket.id)
+    actions = domain.actions_of(tx.actor, ticket, message)
+    if correction is None and "publish" in actions:
+        return _list_public_texts(ticket_store.list_entries(tx, ticket.id))
+    if correction and "correct" in actions and message.publication == domain.PUBLISHED:
+        return (correction,)
+    return ()
+
+
+def get_message_number(tx: Transaction, typed: str) -> str | None:
+    """Return the number of the message that an officer has typed or pasted, if it is one that they work on. This shows
+    no text, so the access log gets no entry."""
+    number = readable_codes.formatted(readable_codes.read(typed))
+    ticket = ticket_store.load(tx.session, number) if is_name(number) else None
+    if ticket is None or ticket.kind != MESSAGE or DEPARTMENT not in parties_of(tx.actor, ticket):
+        return None
+    return ticket.id
 
 
 def list_own_messages(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
@@ -190,12 +204,12 @@ def list_written(tx: Transaction, cursor: str | None, limit: int | None) -> dict
 def list_work(
     tx: Transaction, shown: str | None, cursor: str | None, limit: int | None, name: str | None = None
 ) -> dict[str, Any]:
-    """List the open messages for which the officer is competent, the most urgent first, without their texts.
+    """List the messages for which the officer is competent, without their texts. `shown` is one of `SHOWN`.
 
     In the response, `closed` says how many messages were closed with each outcome in the last `COUNTED_DAYS` days. The
     argument `name` is the officer's own name, which is saved for their colleagues.
     """
-    listed = _list_open(tx, shown, cursor, limit)
+    listed = _list_for_officer(tx, shown, cursor, limit)
     staff_names.save_name(tx, name)
     names = staff_names.names_of(tx, listed["items"])
     known = store.load_all(tx, [ticket.id for ticket in listed["items"]])
@@ -209,10 +223,10 @@ def list_work(
 def list_department_messages(
     tx: Transaction, shown: str | None, cursor: str | None, limit: int | None
 ) -> dict[str, Any]:
-    """List the open messages for which the officer is competent, with the beginnings of their texts. Each of them gets
+    """List the messages for which the officer is competent, with the beginnings of their texts. Each of them gets
     an entry in the access log, because the officer can read these texts. `list_work` returns the same list without
     texts."""
-    listed = _list_open(tx, shown, cursor, limit)
+    listed = _list_for_officer(tx, shown, cursor, limit)
     names = staff_names.names_of(tx, listed["items"])
     items = [
         view | {"assigned_name": names.get(ticket.handler or "")}
@@ -221,10 +235,15 @@ def list_department_messages(
     return listed | {"items": items}
 
 
-def _list_open(tx: Transaction, shown: str | None, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def _list_for_officer(tx: Transaction, shown: str | None, cursor: str | None, limit: int | None) -> dict[str, Any]:
     if shown is not None and shown not in SHOWN:
         raise InvalidInput([Fault(pointer="/show", rule="enum", value=list(SHOWN))])
-    listed = tickets.list_work(tx, MESSAGE, shown, cursor, limit, view=_same)
+    if shown in later_lists.NAMES:
+        size, after = require_limit(limit), _moment(decode(cursor, _is_moment))
+        found = later_lists.list_tickets(tx, shown, after, size + 1)
+        listed = page(found, size, key=later_lists.format_position, view=_same)
+    else:
+        listed = tickets.list_work(tx, MESSAGE, shown, cursor, limit, view=_same)
     since = tx.now - timedelta(days=COUNTED_DAYS)
     closed = store.count_outcomes(tx.session, Competence.of(tx.actor), township_or_area(tx.actor), since)
     return listed | {"closed": {outcome: closed.get(outcome, 0) for outcome in domain.OUTCOMES}}
@@ -238,14 +257,13 @@ def list_published(
     cursor: str | None,
     limit: int | None,
 ) -> dict[str, Any]:
-    """List the messages that were published, the newest first. With `q`, list only those that contain all its words.
+    """List the messages that were published, the newest first. With `q`, list only those that match it.
     A `department` also finds the answers of those whose work it has taken over."""
     if q is not None and len(q) > MAX_SEARCH:
         raise InvalidInput([Fault(pointer="/q", rule="maxLength", value=MAX_SEARCH)])
     size, after = require_limit(limit), _moment(decode(cursor, _is_moment))
-    words = (q or "").casefold().split()
     competence = find_competence(tx.places.successors, (department or "",))
-    found = store.list_published(tx.session, words, kind or None, competence, after, size + 1)
+    found = store.list_published(tx.session, q, kind or None, competence, after, size + 1)
     return page(found, size, key=lambda row: f"{row.published_at.isoformat()} {row.id}", view=published_view)
 
 

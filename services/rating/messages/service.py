@@ -13,7 +13,7 @@ from chassis.runtime.timer import on_due
 from onehall.contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.feedback_tickets import commands as tickets
-from services.rating.feedback_tickets.domain import MESSAGE, OVERDUE
+from services.rating.feedback_tickets.domain import MESSAGE, OVERDUE, require_text
 from services.rating.messages import actions, name_review, queries, submission
 from services.rating.messages.events import emit_escalated
 
@@ -25,6 +25,7 @@ class MessageEntrypoints(RatingBase):
     list_message_standing = rpc_in_transaction(queries.list_statuses)
     list_own_messages = rpc_in_transaction(queries.list_own_messages)
     get_message_owner = rpc_in_transaction(queries.get_message_owner)
+    get_message_number = rpc_in_transaction(queries.get_message_number)
     list_answers = rpc_in_transaction(queries.list_answers)
     list_written = rpc_in_transaction(queries.list_written)
     list_department_messages = rpc_in_transaction(queries.list_department_messages)
@@ -44,6 +45,9 @@ class MessageEntrypoints(RatingBase):
     ) -> dict[str, Any]:
         if action == "publish":
             name_review.require_checked(self.transaction, message_id, details)
+        elif action == "correct":
+            correction = require_text(note, "/note", needed=False) or ""
+            name_review.require_checked(self.transaction, message_id, details, correction)
         with self.transaction() as tx:
             shown = actions.act_on_message(tx, message_id, action, note, details)
         return name_review.with_names(self.transaction, shown)

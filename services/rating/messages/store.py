@@ -13,6 +13,7 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.domain.department_filter import Competence, in_department
+from chassis.domain.search_filter import encode_search, matches_search
 from chassis.domain.text_placeholders import UNREADABLE
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.messages.domain import Message
@@ -53,7 +54,8 @@ _ANSWERS = text(
     """
     SELECT DISTINCT ON (entry.matter) entry.matter, entry.sequence, entry.department, entry.encrypted_text
     FROM matter_entries AS entry JOIN matters ON matters.id = entry.matter
-    WHERE entry.matter = ANY (:ids) AND matters.asker = :asker AND matters.kind = 'message' AND entry.action = 'answer'
+    WHERE entry.matter = ANY (:ids) AND matters.asker = :asker AND matters.kind = 'message'
+        AND entry.action IN ('answer', 'correct')
         AND (:with_restricted OR NOT (SELECT is_restricted FROM messages WHERE messages.id = entry.matter))
     ORDER BY entry.matter, entry.sequence DESC
     """
@@ -87,7 +89,7 @@ _LIST_PUBLISHED = text(
     f"""
     {_SHOWN} WHERE (CAST(:kind AS text) IS NULL OR kind = :kind)
         AND (:department = '' OR {in_department(region=_REGION, item="NULL")})
-        AND NOT EXISTS (SELECT FROM unnest(CAST(:words AS text[])) AS word WHERE strpos(words, word) = 0)
+        AND {matches_search("words")}
         AND (CAST(:at AS timestamptz) IS NULL OR (published_at, id) < (:at, :after))
     ORDER BY published_at DESC, id DESC LIMIT :limit
     """
@@ -215,14 +217,14 @@ def load_published(session: Session, message_id: str) -> Any:
 
 def list_published(
     session: Session,
-    words: Sequence[str],
+    query: str | None,
     kind: str | None,
     competence: Competence,
     after: tuple[datetime, str] | None,
     limit: int,
 ) -> list[Any]:
-    """List the messages that were published, the newest first. Each one contains all `words`. A
+    """List the messages that were published, the newest first. Each one matches the `query`. A
     `competence` for the empty department stands for all."""
     at, last = after or (None, None)
-    values = {"words": list(words), "kind": kind, "at": at, "after": last, "limit": limit}
+    values = {"search": encode_search(query), "kind": kind, "at": at, "after": last, "limit": limit}
     return list(session.execute(_LIST_PUBLISHED, values | competence.values()))

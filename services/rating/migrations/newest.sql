@@ -789,7 +789,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0042');
+INSERT INTO alembic_version VALUES ('0043');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -21,6 +21,8 @@ from services.notify.rendering import ENVIRONMENT, Topic, events, render, shippe
 from services.notify.sender.settings import SenderSettings
 from services.notify.service import NotifyService
 
+BULLETIN = "6f1c2a52-7c0e-4d3a-9f43-0b6f0d1f5a11"
+
 
 def test_every_text_has_a_kind_with_a_topic_that_people_can_choose() -> None:
     assert set(KINDS) == set(events())
@@ -51,7 +53,8 @@ def test_service_handles_every_event_that_it_notifies_of() -> None:
 @pytest.mark.parametrize("number", ["202701010000018", None])
 def test_every_page_is_a_route_of_the_gateway(number: str | None) -> None:
     for kind in KINDS.values():
-        path = urlsplit(kind.page.build_path(number, "elderly-card")).path
+        reference = BULLETIN if number and kind.reference is Reference.BULLETIN else number
+        path = urlsplit(kind.page.build_path(reference, "elderly-card")).path
         routes = [route for route in ROUTE_INDEX.routes if route.path_regex.match(path)]
         assert any("GET" in route.methods for route in routes), f"{kind.name} links to {path}"
         assert local_path(path) == path, f"a sign-in does not lead back to {path}"

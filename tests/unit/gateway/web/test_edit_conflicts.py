@@ -163,6 +163,8 @@ def test_approving_a_stale_bulletin_returns_412_with_the_latest_text() -> None:
         "is_public": False,
         "is_own": False,
         "posts": [],
+        "return_reason": None,
+        "is_sole_author": False,
         "reason": None,
     }
     _, gateway = officer({"notify.get_department_bulletin": shown, "notify.act_on_bulletin": BulletinChanged(ID, 4)})
