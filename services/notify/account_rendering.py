@@ -98,6 +98,7 @@ def render_invitation(locale: str, code: str, base_url: str, name: str, username
     """Return the mail or the text message with which a new member of staff chooses their password."""
     texts, link = templates_of(locale).security.changes["invitation"], f"{base_url}/join/{code}"
     variables = {"username": username, "code": code, "base_url": base_url, "link": link, "days": INVITATION_DAYS}
+    variables["platform"] = mail_words(locale).platform
     if is_short:
         return Text("", texts["sms"].render(variables))
     return as_mail(Text(texts["subject"].render(variables), texts["body"].render(variables)), locale, link, name)

@@ -30,6 +30,8 @@ from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
 _TEMPLATES = Path(__file__).with_name("templates")
 _MAX_NAME_LENGTH = 80
 
+INVITATION = "invitation"
+"""Stands for the change in the recovery link that invites new staff, because providers approve its text separately."""
 CODE, NOTICE, RECOVERY, TAKEN, REQUEST = "code", "notice", "recovery", "taken", "request"
 """The subjects of messages that are about no event: a one-time code, a security notice, setting a new password, an
 address that gets no code because it has an account already, and a request for permission to act for the person."""

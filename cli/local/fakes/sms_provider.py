@@ -110,6 +110,18 @@ TEMPLATES = {
     "1000064": f"有人正在找回您的账号。{_NOT_ME_HANS}",
     "1000065": f"有人正在找回您的帳號。{_NOT_ME_HANT}",
     "1000066": f"Somebody is recovering your account. {_NOT_ME_EN}",
+    "1000067": (
+        "广安市一网通办已为您开通工作账号。请在十四天内打开 {site}/join ，"
+        "依次输入 {1} 和 {2} 和 {3}，查看用户名并设置密码。切勿告诉任何人。"
+    ),
+    "1000068": (
+        "廣安市一網通辦已為您開通工作帳號。請在十四天內開啟 {site}/join ，"
+        "依次輸入 {1} 和 {2} 和 {3}，查看用戶名稱並設定密碼。切勿告訴任何人。"
+    ),
+    "1000069": (
+        "Guang'an OneHall has opened a staff account for you. Within 14 days, open {site}/join and enter {1} then {2} "
+        "then {3} to see your user name and choose a password. Tell it to nobody."
+    ),
 }
 FOR_CODES = ("1000001", "1000002", "1000003")
 ABROAD = {f"2{template[1:]}": text for template, text in TEMPLATES.items()}
@@ -132,6 +144,7 @@ SETTINGS = {
     "ONEHALL_SMS_NOTICE_CREDENTIALS_TEMPLATES": "zh-Hans=1000061,zh-Hant=1000062,en=1000063",
     "ONEHALL_SMS_NOTICE_RECOVERY_TEMPLATES": "zh-Hans=1000064,zh-Hant=1000065,en=1000066",
     "ONEHALL_SMS_RECOVERY_TEMPLATES": "zh-Hans=1000007,zh-Hant=1000008,en=1000009",
+    "ONEHALL_SMS_INVITATION_TEMPLATES": "zh-Hans=1000067,zh-Hant=1000068,en=1000069",
     "ONEHALL_SMS_TAKEN_TEMPLATES": "zh-Hans=1000010,zh-Hant=1000011,en=1000012",
     "ONEHALL_SMS_REQUEST_TEMPLATES": "zh-Hans=1000016,zh-Hant=1000017,en=1000018",
     "ONEHALL_SMS_NEWS_TEMPLATES": "zh-Hans=1000013,zh-Hant=1000014,en=1000015",

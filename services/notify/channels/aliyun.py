@@ -65,6 +65,7 @@ class AliyunSettings(ProcessSettings):
     aliyun_notice_credentials_templates: Templates = ""
     aliyun_notice_recovery_templates: Templates = ""
     aliyun_recovery_templates: Templates = ""
+    aliyun_invitation_templates: Templates = ""
     aliyun_taken_templates: Templates = ""
     aliyun_request_templates: Templates = ""
     aliyun_news_templates: Templates = ""

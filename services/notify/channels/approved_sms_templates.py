@@ -21,7 +21,17 @@ from onehall.contracts.events import MandateOffered
 from services.notify.channels.base import Message, NobodyThere, Refused
 from services.notify.kinds.table import ABOUT_OWN_MATTERS, KINDS
 from services.notify.locales import LOCALES, closest
-from services.notify.rendering import CLOSED, CODE, NOTICE, OFFER_TO_NUMBER, RECOVERY, REQUEST, TAKEN, format_short_date
+from services.notify.rendering import (
+    CLOSED,
+    CODE,
+    INVITATION,
+    NOTICE,
+    OFFER_TO_NUMBER,
+    RECOVERY,
+    REQUEST,
+    TAKEN,
+    format_short_date,
+)
 
 _MAINLAND = "+86"
 _NOTIFICATION, _ANSWER = "news_", "answer_"
@@ -59,6 +69,7 @@ _NOTICE_PREFIXES = {
     security.MANDATE_GIVEN: "notice_mandate_",
     **dict.fromkeys(_CREDENTIAL_CHANGES, "notice_credentials_"),
     **dict.fromkeys((security.RECOVERY_BEGUN, security.RECOVERY_READY), "notice_recovery_"),
+    INVITATION: "invitation_",
 }
 """The optional templates that say what a security notice is about, for numbers in the mainland. A change for which none
 of these texts is true, such as a refused sign-in, gets the general template."""

@@ -71,6 +71,7 @@ class TencentSettings(ProcessSettings):
     sms_notice_credentials_templates: Templates = ""
     sms_notice_recovery_templates: Templates = ""
     sms_recovery_templates: Templates = ""
+    sms_invitation_templates: Templates = ""
     sms_abroad_templates: Templates = ""
     sms_abroad_notice_templates: Templates = ""
     sms_abroad_recovery_templates: Templates = ""

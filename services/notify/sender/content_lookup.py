@@ -39,6 +39,7 @@ from services.notify.rating_invitation_lookup import INVITATIONS
 from services.notify.rendering import (
     CLOSED,
     CODE,
+    INVITATION,
     NOTICE,
     OFFER_TO_NUMBER,
     RECOVERY,
@@ -437,7 +438,9 @@ class Notices:
         if notice is None:
             raise NotWanted
         is_short = claim.delivery_type.channel == SMS
+        change = notice.change
         if notice.invited_as and notice.code is not None:
+            change = INVITATION
             about = (notice.locale, notice.code, self._base_url, notice.name, notice.invited_as)
             text = render_invitation(*about, is_short=is_short)
         elif not is_short:
@@ -449,9 +452,7 @@ class Notices:
             raise Refused("NothingToSay")
         template = RECOVERY if notice.change == security.RECOVERY_LINK else NOTICE
         values = tuple((notice.code or "").split("-"))
-        return Message(
-            claim.id, notice.address, notice.locale, text, claim.created_at, template, values, change=notice.change
-        )
+        return Message(claim.id, notice.address, notice.locale, text, claim.created_at, template, values, change=change)
 
     async def sent(self, claim: Claim) -> None:
         """Do nothing. One-time codes are deleted once they are sent, but a notice stays valid."""

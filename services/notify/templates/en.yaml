@@ -414,7 +414,7 @@ events:
   work.staff-added:
     subject: "Staff accounts of your department have changed"
     body: |
-      Somebody has been given a role in your department, or an operator has reset an account or issued its invitation again.
+      Somebody has been given a role in your department, or an operator has corrected or reset an account, or issued its invitation again.
 
       Please check the list. If somebody on it does not work here, or did not ask for the change, tell an auditor and have the account disabled.
 
@@ -1363,6 +1363,9 @@ security:
     email-changed:
       subject: "Your email address was changed"
       body: "The email address of your account was changed. We also send this message to the old email address."
+    name-corrected:
+      subject: "Your name was corrected"
+      body: "An operator has corrected the name of your staff account. If you asked for this, it counts as your own change."
     phone-changed:
       subject: "Your phone number was changed"
       body: "The phone number of your account was changed. We also send this message to the old number."
@@ -1386,8 +1389,8 @@ security:
       body: "The waiting time is over: you can now set a new password for your account."
     invitation:
       subject: "Your staff account is ready: choose your password"
-      body: "An account for your work was opened for you. Your user name is {{ username }}.\n\nOpen the page below within {{ days }} days and choose your password (or enter {{ code }} at {{ base_url }}/join). The link works once. Give it to nobody: whoever has it can use your account."
-      sms: "Your staff account {{ username }} is ready. Choose your password within {{ days }} days: {{ link }} Give this link to nobody."
+      body: "A staff account on {{ platform }} was opened for you. Your user name is {{ username }}.\n\nOpen the page below within {{ days }} days and choose your password (or enter {{ code }} at {{ base_url }}/join). The link works once. Give it to nobody: whoever has it can use your account."
+      sms: "{{ platform }}: your staff account {{ username }} is ready. Choose your password within {{ days }} days: {{ link }} Give this link to nobody."
     recovery-cancelled:
       subject: "The recovery of your account was stopped"
       body: "The recovery of your account was stopped. Your password and all other settings have not changed."

@@ -452,7 +452,7 @@ def test_security_notice_reaches_inbox_mail_phone_and_previous_email(post, mail)
     assert (message.change, message.notice) == ("totp-added", alert), "security notices ignore what people prefer"
 
 
-def text_about(post: OtpHarness, change: str, **settings: str) -> str:
+def text_about(post: OtpHarness, change: str, invited_as: str = "", **settings: str) -> str:
     """Return the text message that a notice of this change becomes, with these settings of the provider."""
     alert = uuid.uuid4().hex
     event = SecurityChanged(str(uuid.uuid4()), change, alert, "sms")
@@ -460,6 +460,7 @@ def text_about(post: OtpHarness, change: str, **settings: str) -> str:
         notify_owner(session, Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event))
     source = NoticeApi("sms")
     source.answer[alert] = {"change": change, "code": "abcd-efgh-jkmn", "locale": "en", "addresses": {"sms": WANG}}
+    source.answer[alert]["invited_as"] = invited_as
     contents = {"notice": Notices({"sms": source.book}, "https://hall.example")}
     post.send(post.sender({"sms": [post.sms.client(**settings)]}, contents))
     (message,) = post.sms.messages()
@@ -484,6 +485,14 @@ def test_security_text_says_what_has_happened(post, change, words):
     demo = sms_provider.SETTINGS.items()
     templates = {name.removeprefix("ONEHALL_").lower(): value for name, value in demo if "_NOTICE_" in name}
     assert words in text_about(post, change, **templates)
+
+
+@pytest.mark.parametrize(
+    ("invited_as", "template", "words"),
+    [("wang", "en=1000069", "staff account"), ("wang", "", "new password"), ("", "en=1000069", "new password")],
+)
+def test_an_invitation_has_its_own_text_where_one_is_approved(post, invited_as, template, words):
+    assert words in text_about(post, security.RECOVERY_LINK, invited_as, sms_invitation_templates=template)
 
 
 @pytest.mark.parametrize("template", ["", "zh-Hans=1000058", "en=7"], ids=["none", "other language", "not approved"])

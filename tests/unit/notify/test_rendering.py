@@ -26,6 +26,7 @@ from services.notify.rendering import (
     Topic,
     events,
     known_locale,
+    mail_words,
     name_of,
     render,
     render_as,
@@ -246,6 +247,8 @@ def test_an_invitation_is_translated_and_has_its_link(is_short: bool) -> None:
     ]
     assert len({text.body for text in texts}) == len(LOCALES)
     assert all(f"{BASE_URL}/join/abcd-efgh-jkmn" in text.body and "wang2" in text.body for text in texts)
+    for locale, text in zip(LOCALES, texts, strict=True):
+        assert mail_words(locale).platform in text.body.partition("wang2")[0]
 
 
 def test_every_change_has_words_of_its_own() -> None:

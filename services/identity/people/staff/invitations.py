@@ -1,8 +1,7 @@
 """Invitations, with which new staff choose their password.
 
-An invitation is a recovery link of an account that has never had a password. So the approved text message for
-recoveries fits it. Its code is computed from its id with a key, so a printed slip has the same code as the email,
-although only a hash is stored.
+An invitation is a recovery link of an account that has never had a password. Its code is computed from its id
+with a key, so a printed slip has the same code as the email, although only a hash is stored.
 """
 
 from __future__ import annotations
