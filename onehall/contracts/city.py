@@ -236,12 +236,14 @@ class AffectedBookings(TypedDict):
 
 
 class ChangeResult(TypedDict):
-    """Nothing is saved if there are `errors`. `unstaffed` has the services that lose their last officer."""
+    """Nothing is saved if there are `errors`. `unstaffed` has the services that lose their last officer. `returning`
+    has the work that reopened entries take back from their successors."""
 
     revision: int
     differences: list[EntryDifference]
     errors: list[EntryError]
     usage: NotRequired[list[Usage]]
+    returning: NotRequired[list[Usage]]
     unstaffed: NotRequired[list[Unstaffed]]
     bookings: NotRequired[list[AffectedBookings]]
 

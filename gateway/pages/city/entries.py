@@ -29,6 +29,12 @@ NEW: Final = "_new"
 """Stands for the code in the URL of a new entry. No code begins with an underscore."""
 MAX_ROWS: Final = 500
 DONE: Final = ("saved", "closed", "reopened", "deleted", "restored")
+PREVIEWED: Final = {
+    "close": ("entries.ask-closing", "closed"),
+    "reopen": ("entries.ask-reopen", "reopened"),
+    "move": ("entries.ask-move", "saved"),
+}
+"""The changes that can hand work over. Each has the key of its question, and its word in `DONE`."""
 
 
 class Editor:
@@ -126,7 +132,7 @@ class Editor:
     async def change_after_preview(
         self, entry: Entry, action: str, change: DirectoryChange, posted: FormData
     ) -> Response:
-        """Close an entry or move a service to it. If something depends on that, show it first, and ask."""
+        """Close or reopen an entry, or move a service to it. If something depends on that, show it first, and ask."""
         page = self.page
         in_use = await page.call_as_oneself(identity.get_in_use)
         # the offer to close what cannot be deleted posts no revision, and has shown no preview
@@ -141,11 +147,12 @@ class Editor:
             field = "item" if action == "move" else ""
             faults = {field or error["field"]: self._message_of(error) for error in result["errors"]}
             return self.render_form(entry, faults=faults, chosen=chosen)
+        title, done = PREVIEWED[action]
         if is_sure or not impact:
-            return await self.done("saved" if action == "move" else "closed", entry["code"])
+            return await self.done(done, entry["code"])
         name = self.directory.name_of(self.kind, entry["code"])
         question = Confirmation(
-            title=page.translate("entries.ask-move" if action == "move" else "entries.ask-closing", name=name),
+            title=page.translate(title, name=name),
             ends=[f"{about} — {text}" for about, text in impact],
             button=page.translate(f"entries.{action}"),
             keep=page.translate("entries.keep"),
@@ -245,24 +252,18 @@ async def change_entry(page: ThisPage, kind: str, code: str, change: str) -> Res
         return await _delete(editor, entry, is_confirmed(posted))
     if page.is_unseen:
         return editor.render_form(entry)
-    if change != "reopen":
-        return await editor.change_after_preview(
-            entry, change, _read_change(editor.kind, entry, change, posted), posted
-        )
-    if faults := await editor.change(entry | {"closed": False}):
-        return editor.render_form(entry, faults=faults)
-    return await editor.done("reopened", code)
+    return await editor.change_after_preview(entry, change, _read_change(editor.kind, entry, change, posted), posted)
 
 
 def _read_change(kind: Kind, entry: Entry, action: str, posted: FormData) -> DirectoryChange:
     if action == "move":
         return DirectoryChange(put=empty_directory(), move={text_in(posted, "item"): entry["code"]})
-    closed = entry | {"closed": True}
+    changed = entry | {"closed": action == "close"}
     if successor := text_in(posted, "successor"):
-        closed["successor"] = successor
+        changed["successor"] = successor
     elif "successor" in posted:
-        closed.pop("successor", None)
-    return DirectoryChange(put=cast("Directory", {**empty_directory(), kind: [closed]}), delete={})
+        changed.pop("successor", None)
+    return DirectoryChange(put=cast("Directory", {**empty_directory(), kind: [changed]}), delete={})
 
 
 async def _delete(editor: Editor, entry: Entry, is_sure: bool) -> Response:

@@ -53,6 +53,8 @@ class Impact:
         result = ChangeResult(revision=revision, differences=list(self.differences), errors=self._list_errors())
         if usage := list(self._list_usage()):
             result["usage"] = usage
+        if returning := list(self._list_returning()):
+            result["returning"] = returning
         if unstaffed := self._list_unstaffed():
             result["unstaffed"] = unstaffed
         if not result["errors"] and self.on_bookings and (bookings := self.on_bookings.preview()):
@@ -89,23 +91,35 @@ class Impact:
         for item, department in self.moves.items():
             yield dependants.count("items", item, self.editing.catalogue.get(item).name, names[department])
 
+    def _list_returning(self) -> Iterator[Usage]:
+        """Yield each reopened department and office that had a successor, with the work that it takes back."""
+        if not self.hands_over:
+            return
+        moving = [work for work in self._workload if self._is_handed_over(work)]
+        dependants = Dependants(self._places_before, moving, {}, None)
+        departments = directory_diff.by_code(self.before, "departments")
+        entries = {"departments": departments, "offices": directory_diff.by_code(self.before, "offices")}
+        closed = {(difference["kind"], difference["code"]) for difference, _ in self._closed}
+        for difference in self.differences:
+            kind, code = difference["kind"], difference["code"]
+            successor = entries.get(kind, {}).get(code, {}).get("successor")
+            if successor and "closed" in difference["fields"] and (kind, code) not in closed:
+                yield dependants.count(kind, code, difference["name"], departments[successor]["name"])
+
     def _list_unstaffed(self) -> list[Unstaffed]:
         """Return the services that have an officer now, and none after the change."""
         moves_hall = any("region" in difference["fields"] for difference in self.differences)
         if self._posts_after is None or not (self.hands_over or moves_hall or self.in_use.get("post_changes")):
             return []
         systems = self.editing.catalogue.systems
-        before = workload.list_unstaffed(self._workload, self._places_before, self.in_use["posts"], systems)
-        known = {(item, office["region"]) for office in before for item in office["items"]}
-        staffed = [work for work in self._workload if (work.item, work.region) not in known]
+        staffed = workload.list_staffed(self._workload, self._places_before, self.in_use["posts"], systems)
         # a department's system does not follow its services to the successor
-        moved = {
-            work.item
-            for work in staffed
-            if work.responsible(self.successors) != work.responsible(self._successors_before)
-        }
+        moved = {work.item for work in staffed if self._is_handed_over(work)}
         places = Places.of(self.after, self.successors)
         return workload.list_unstaffed(staffed, places, self._posts_after, systems.keys() - moved)
+
+    def _is_handed_over(self, work: workload.Work) -> bool:
+        return work.responsible(self.successors) != work.responsible(self._successors_before)
 
     @cached_property
     def _closed(self) -> list[tuple[EntryDifference, str]]:

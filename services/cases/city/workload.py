@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from chassis.db.database import Session
@@ -64,6 +64,16 @@ def list_unstaffed(
         Unstaffed(department=department, region=region, items=sorted(cases), cases=cases.total())
         for (department, region), cases in sorted(found.items())
     ]
+
+
+def list_staffed(
+    workload: Sequence[Work], places: Places, posts: Iterable[PostCount], with_system: Collection[str]
+) -> list[Work]:
+    """Return the work that has an officer or a system, so that a preview blames a change only for what it strands."""
+    unstaffed = set()
+    for office in list_unstaffed(workload, places, posts, with_system):
+        unstaffed.update((item, office["region"]) for item in office["items"])
+    return [work for work in workload if (work.item, work.region) not in unstaffed]
 
 
 def _serves(officer: Actor, region: str) -> bool:

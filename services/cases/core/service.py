@@ -32,8 +32,8 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
 
     @timer(interval=300, wakes_on="catalogue_revision")
     def release_moved_cases(self) -> bool:
-        if not self._newest_places().successors.moves:
-            return False
+        # the change that has woken this timer may not be loaded yet
+        self._newest_places()
         with self.database.transaction() as session:
             return staff_departure.release_moved(self.within(session))
 

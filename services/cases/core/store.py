@@ -211,12 +211,15 @@ _ASSIGNED = (
     .where(cases.c.assignee == bindparam("account"), cases.c.status.in_(bindparam("open", expanding=True)))
     .order_by(cases.c.number)
 )
-_ASSIGNED_OF_ITEMS = text(
+_ASSIGNED_AFTER_HANDOVER = text(
     f"""
     SELECT {select_case()}, coalesce(post.department, staff.department)
     FROM cases JOIN case_staff AS staff ON staff.subject = assignee
         LEFT JOIN staff_posts AS post ON post.account = assignee
-    WHERE item = ANY (:items) AND status = ANY (:open) AND assignee IS NOT NULL ORDER BY number
+    WHERE status = ANY (:open) AND assignee IS NOT NULL AND (
+        item = ANY (:items) OR coalesce(handler, cases.department) = ANY (:departments)
+            AND coalesce(handler, cases.department) <> coalesce(post.department, staff.department)
+    ) ORDER BY number
     """  # noqa: S608
 )
 _ENTRY_COLUMNS: Final = f"{', '.join(case_history.c.keys())}, {entry_texts.select()} AS texts"
@@ -652,9 +655,13 @@ def list_assigned(session: Session, account: str) -> list[tuple[Case, datetime |
     return [(Case(*row[:-1]), row[-1]) for row in session.execute(_ASSIGNED, {"account": account, "open": OPEN})]
 
 
-def list_assigned_of_items(session: Session, items: Collection[str]) -> list[tuple[Case, str]]:
-    """List the open cases of these items that somebody works on, each with the department of that officer or system."""
-    rows = session.execute(_ASSIGNED_OF_ITEMS, {"items": list(items), "open": list(OPEN)})
+def list_assigned_after_handover(
+    session: Session, items: Collection[str], departments: Collection[str]
+) -> list[tuple[Case, str]]:
+    """List the open cases of these items that somebody works on, and those of these departments on which somebody of
+    another department works. Each comes with the department of that officer or system."""
+    values = {"items": list(items), "departments": list(departments), "open": list(OPEN)}
+    rows = session.execute(_ASSIGNED_AFTER_HANDOVER, values)
     return [(Case(*row[:-1]), row[-1]) for row in rows]
 
 

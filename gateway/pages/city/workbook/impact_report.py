@@ -1,14 +1,15 @@
-"""Puts into words what depends on the entries that a change closes, for the workbook, the pages and the commands."""
+"""Puts into words what depends on the entries that a change closes or reopens, for the workbook, the pages and
+the commands."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any, Final
 
 from chassis.domain import national_regions
 from gateway.i18n import Catalogue
-from onehall.contracts.city import ChangeResult, Directory, Text, Usage
+from onehall.contracts.city import ChangeResult, Directory, Text, Unstaffed, Usage
 
 _COUNTED: Final = ("services", "cases", "staff", "clients", "bookings")
 _MAX_TIMES: Final = 12
@@ -21,28 +22,49 @@ def list_counts(usage: Mapping[str, Any], translate: Catalogue) -> list[tuple[st
 
 def describe_impact(result: ChangeResult, translate: Catalogue, *directories: Directory) -> list[tuple[str, str]]:
     """Return each entry's name with what follows for it. The `directories` have the names."""
-    names = {
-        entry["code"]: translate.pick(entry["name"])
-        for directory in directories
-        for entry in (*directory["regions"], *directory["departments"])
-    }
-
-    def name_office(department: str, region: str) -> str:
-        region_name = names.get(region) or national_regions.latest_names().get(region, region)
-        return f"{names.get(department, department)} · {region_name}"
-
+    names = _Names(translate, directories)
     found = []
     for reported in result.get("usage", ()):
         usage = _in_one_language(reported)
-        name = (
-            name_office(*usage["code"].rsplit(".", 1)) if usage["kind"] == "offices" else translate.pick(usage["name"])
-        )
         if sentences := _describe_usage(usage, translate):
-            found.append((name, (" " if translate.language == "en" else "").join(sentences)))
-    for office in result.get("unstaffed", ()):
-        text = translate("usage.unstaffed", services=f"{len(office['items']):,}", cases=f"{office['cases']:,}")
-        found.append((name_office(office["department"], office["region"]), text))
+            found.append((names.name_entry(usage), (" " if translate.language == "en" else "").join(sentences)))
+    for reported in result.get("returning", ()):
+        usage = _in_one_language(reported)
+        counts = {"services": f"{usage['services']:,}", "cases": f"{usage['cases']:,}"}
+        text = translate("usage.returning", successor=translate.pick(usage["successor_name"] or {}), **counts)
+        found.append((names.name_entry(usage), text))
+    found += describe_unstaffed(result.get("unstaffed", ()), translate, *directories)
     return found + describe_bookings(result, translate)
+
+
+def describe_unstaffed(
+    offices: Iterable[Unstaffed], translate: Catalogue, *directories: Directory
+) -> list[tuple[str, str]]:
+    names = _Names(translate, directories)
+    found = []
+    for office in offices:
+        text = translate("usage.unstaffed", services=f"{len(office['items']):,}", cases=f"{office['cases']:,}")
+        found.append((names.name_office(office["department"], office["region"]), text))
+    return found
+
+
+class _Names:
+    def __init__(self, translate: Catalogue, directories: Iterable[Directory]) -> None:
+        self._translate = translate
+        self._names = {
+            entry["code"]: translate.pick(entry["name"])
+            for directory in directories
+            for entry in (*directory["regions"], *directory["departments"])
+        }
+
+    def name_office(self, department: str, region: str) -> str:
+        region_name = self._names.get(region) or national_regions.latest_names().get(region, region)
+        return f"{self._names.get(department, department)} · {region_name}"
+
+    def name_entry(self, usage: Usage) -> str:
+        if usage["kind"] == "offices":
+            return self.name_office(*usage["code"].rsplit(".", 1))
+        return self._translate.pick(usage["name"])
 
 
 def _in_one_language(usage: Usage) -> Usage:

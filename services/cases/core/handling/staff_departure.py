@@ -13,6 +13,8 @@ from typing import Final
 from chassis.db import job_scheduler
 from chassis.domain import staff_posts
 from chassis.domain.staff_posts import Post
+from onehall.contracts.successors import Successors
+from services.cases.catalogue import handovers
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import automatic_changes, roles
@@ -29,8 +31,7 @@ def release_cases(tx: Transaction, account: str) -> None:
         return
     released = 0
     # an officer may have hundreds of cases, and other actions on them must not wait until all are released
-    to_release = [each for each in store.list_assigned(tx.session, account) if not _may_keep(tx, post, *each)]
-    for seen, since in to_release:
+    for seen, since in list_to_release(tx, post):
         if released == BATCH_SIZE:
             job_scheduler.at(tx.session, tx.now, staff_posts.GIVE_BACK, account, {})
             return
@@ -44,14 +45,29 @@ def release_cases(tx: Transaction, account: str) -> None:
             released += 1
 
 
+def list_to_release(tx: Transaction, post: Post) -> list[tuple[Case, datetime | None]]:
+    """Return the assigned cases that an officer may not keep in this post, each with the time of its assignment."""
+    assigned = store.list_assigned(tx.session, post.account)
+    return [(case, since) for case, since in assigned if not _may_keep(tx, post, case, since)]
+
+
 def release_moved(tx: Transaction) -> bool:
-    """Release some cases whose service has moved away from their assignee's department. Return whether there may be
-    more."""
+    """Release some cases that have left their assignee's department, because their service has moved or their own
+    department was reopened. Return whether there may be more."""
     successors = tx.places.successors
+    periods = handovers.load_history(tx.session).periods
+    items = {move.item for move in successors.moves}
+    reopened = {period.handover.department for period in periods if period.until and not period.handover.item}
+    if not (items or reopened):
+        return False
+    ever = Successors(period.handover for period in periods)
     released = 0
-    for seen, department in store.list_assigned_of_items(tx.session, {move.item for move in successors.moves}):
+    for seen, department in store.list_assigned_after_handover(tx.session, items, ever.with_predecessors(reopened)):
         has_moved = successors.current(department, seen.region, seen.item) != department
-        if not has_moved or department in successors.list_competent(seen.handled_by, seen.region, seen.item):
+        was_inherited = seen.handled_by in ever.with_predecessors([department])
+        if not (has_moved or was_inherited):
+            continue
+        if department in successors.list_competent(seen.handled_by, seen.region, seen.item):
             continue
         case = store.try_lock_case(tx.session, seen.number)
         if case is not None and case.sequence == seen.sequence:
