@@ -179,7 +179,7 @@ def grant(username: str, roles: tuple[str, ...], department: str | None, hall: s
     """Give USERNAME one more role, or another department, hall or region.
 
     The next token has the change. If the person moves to another department, all old roles, sessions and tokens end at
-    once. Operators, auditors and leaders cannot have another role.
+    once. Operators, auditors and leaders cannot have another role. `--hall -` removes the hall.
     """
     warn_of_unlisted([department], [hall], regions=[region])
     with identity_call().transaction() as tx:

@@ -9,6 +9,7 @@ from typing import Any
 
 import click
 
+from chassis.domain.responses.staff_changes import NO_HALL
 from onehall.contracts.fuzzy_lookup import Spellings
 from onehall.contracts.regions import is_within
 
@@ -21,7 +22,8 @@ def warn_of_unlisted(departments: Codes = (), halls: Codes = (), owners: Codes =
     """Print a warning for each code that is unknown or closed. One of the `owners` may also be an organisation, so it
     is named only if it resembles a department."""
     named = [
-        sorted({code for code in codes if code and code != "*"}) for codes in (departments, halls, owners, regions)
+        sorted({code for code in codes if code and code not in ("*", NO_HALL)})
+        for codes in (departments, halls, owners, regions)
     ]
     if any(named):
         _print(_warnings(*named))

@@ -33,6 +33,7 @@ from gateway.pages.admin import (
     new_staff,
     notification_templates,
     staff_accounts,
+    staff_corrections,
     staff_invitations,
 )
 from gateway.pages.app import home as app
@@ -342,7 +343,9 @@ for part in (
     monthly_findings,
     statistics,
     leader_report,
-    staff_invitations,  # before `staff_accounts`, whose `{change}` would match its paths
+    # these two come before `staff_accounts`, whose `{change}` would match their paths
+    staff_corrections,
+    staff_invitations,
     staff_accounts,
     clients,
     audit_log,

@@ -12,6 +12,8 @@ which the recovery was begun."""
 
 PASSWORD_CHANGED, PASSWORD_RECOVERED = "password-changed", "password-recovered"
 MAIL_CHANGED, PHONE_CHANGED = "email-changed", "phone-changed"
+NAME_CORRECTED = "name-corrected"
+"""The notice that an operator has corrected the name of a member of staff."""
 NEW_DEVICE, REFUSED = "new-device", "refused"
 AT_KIOSK = "kiosk-sign-in"
 """The notice that somebody signed in at a kiosk without a phone that allowed it. Nothing in the account has changed."""
@@ -41,6 +43,7 @@ CHANGES = (
     UPSTREAM_REFUSED,
     MAIL_CHANGED,
     PHONE_CHANGED,
+    NAME_CORRECTED,
     NEW_DEVICE,
     AT_KIOSK,
     MANDATE_GIVEN,

@@ -5,9 +5,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 
 from chassis.domain import calendars
 from chassis.domain.calendar_days import CalendarDays
+from chassis.domain.responses.staff_changes import PlannedPost, StrandedWork
+from chassis.domain.staff_posts import Post
 from chassis.runtime.rpc import rpc
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.runtime.timer import timer
@@ -18,6 +21,7 @@ from services.cases.city import code_labels, commands, queries, workload
 from services.cases.city.announcement import ANNOUNCER
 from services.cases.city.edit_context import Editing
 from services.cases.core.base import CATALOGUE, CITY, CasesBase
+from services.cases.core.handling import staff_departure
 
 
 @contextmanager
@@ -83,6 +87,22 @@ class CityEntrypoints(CasesBase):
         with self.transaction() as tx:
             work = workload.load(tx.session, tx.catalogue.all())
         return workload.list_unstaffed(work, tx.places, posts, tx.catalogue.systems)
+
+    @rpc
+    def get_stranded_work(self, planned: PlannedPost) -> StrandedWork:
+        """Return what an officer's change of post would release, and what it would leave without an officer."""
+        if not self.actor.is_operator:
+            raise NotPermitted("manage_staff")
+        with self.transaction() as tx:
+            post = Post(planned["account"], tuple(planned["roles"]), planned["department"], planned["hall"], None)
+            if planned["has_left"]:
+                post = replace(post, left_at=tx.now)
+            released = staff_departure.list_to_release(tx, post)
+            work = workload.load(tx.session, tx.catalogue.all())
+        systems = tx.catalogue.systems
+        staffed = workload.list_staffed(work, tx.places, planned["posts"], systems)
+        unstaffed = workload.list_unstaffed(staffed, tx.places, planned["posts"] + planned["post_changes"], systems)
+        return StrandedWork(released=len(released), unstaffed=unstaffed)
 
     @rpc
     def list_halls_for(self, region: str) -> list[str]:

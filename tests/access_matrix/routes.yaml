@@ -533,10 +533,13 @@ routes:
   POST /operator/staff/{subject}/revoke: {names: member, sends: {roles: x}}
   GET /operator/staff/{subject}/invitation.pdf: {names: member}
   POST /operator/staff/{subject}/invite: {names: member}
+  GET /operator/staff/{subject}/details: {names: member}
+  POST /operator/staff/{subject}/details: {names: member, sends: {email: x}}
   GET /operator/staff/{subject}/{change}: {names: member}
   POST /operator/staff/{subject}/{change}: {names: member}
   GET /operator/clients/{client_id}: {names: managed-client}
   POST /operator/clients/{client_id}: {names: managed-client, sends: {name: ""}}
+  POST /operator/clients/{client_id}/move: {names: managed-client, sends: {department: "no such"}}
   GET /operator/clients/{client_id}/{change}: {names: managed-client}
   POST /operator/clients/{client_id}/{change}: {names: managed-client}
   GET /auditor/reports/{report}: {names: report}

@@ -6,8 +6,10 @@ from typing import TypedDict
 
 
 class LogFilters(TypedDict, total=False):
-    """`account` and `viewer` are user names or ids. `since` and `before` are ISO 8601 times with an offset."""
+    """`account` and `viewer` are user names, ids, ID numbers, phone numbers or email addresses. `number` is that of a
+    case. `since` and `before` are ISO 8601 times with an offset."""
 
+    number: str
     account: str
     viewer: str
     department: str
@@ -43,7 +45,7 @@ class NewStaffMember(TypedDict):
     roles: list[str]
     reason: str
     """`role` if the person has got one. Otherwise what an operator has done to the account: `invitation`, `password`,
-    `factors` or `merge`."""
+    `factors`, `merge`, `details` (a correction) or `hall` (its removal)."""
     added_by: str | None
     """An operator's user name, or `os:` and a login. None if the roles came from an external login."""
     has_left: bool

@@ -1,4 +1,5 @@
-"""The page on which auditors filter the access log. Its form is posted, because user names must not be in URLs."""
+"""The page on which auditors filter the access log. Its form is posted, because names and numbers must not be in
+URLs."""
 
 from __future__ import annotations
 
@@ -34,6 +35,7 @@ _PURPOSES: Final = {
 }
 """Texts for the purposes whose usual texts address the citizen."""
 _ERRORS: Final = {
+    "/number": ("number", "audit-search.bad-number"),
     "/account": ("account", "audit-search.unknown-name"),
     "/viewer": ("viewer", "audit-search.unknown-name"),
     "/since": ("since", "audit-search.bad-since"),
@@ -46,6 +48,7 @@ _ERRORS: Final = {
 class _Form:
     what: str = ""
     department: str = ""
+    number: str = ""
     account: str = ""
     viewer: str = ""
     since: str = ""
@@ -91,7 +94,9 @@ async def _show(page: Page, form: _Form, cursor: str | None) -> Response:
 
 
 def _filters(page: Page, form: _Form) -> LogFilters:
-    filters = LogFilters(what=form.what, department=form.department, account=form.account, viewer=form.viewer)
+    filters = LogFilters(
+        number=form.number, what=form.what, department=form.department, account=form.account, viewer=form.viewer
+    )
     if form.since:
         filters["since"] = _midnight(page, form.since, "/since")
     if form.until:

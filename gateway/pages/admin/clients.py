@@ -58,7 +58,9 @@ async def add_client(page: ThisPage, template: str) -> Response:
         await operator.call(identity.get_operator)
         return _new_page(page, entered, workplaces, dict.fromkeys(wrong, page.translate("operator.not-listed")), 422)
     try:
-        added = await operator.call(identity.add_client, entered)
+        added = await operator.call(identity.add_client, entered, form_key=await read_form_key(page))
+    except IdempotencyKeyReused:
+        return render_already_shown(page, f"{CLIENTS}/{entered['id']}")
     except InvalidInput as invalid:
         return _new_page(page, entered, workplaces, _describe_errors(page, invalid), 422)
     except TooManyAttempts as error:
@@ -99,6 +101,24 @@ async def change_client(page: ThisPage, client_id: ClientId) -> Response:
     except TooManyAttempts as error:
         wait = page.translate("second.wait", seconds=error.args[0])
         return await _client_page(page, client_id, {"name": wait}, 429, entered)
+    return RedirectResponse(f"{here}?done=1", 303)
+
+
+@router.post(CLIENTS + "/{client_id}/move")
+async def move_client(page: ThisPage, client_id: ClientId) -> Response:
+    here, posted = f"{CLIENTS}/{client_id}", await page.form()
+    owner = {"department": text_in(posted, "department") or None, "hall": text_in(posted, "hall") or None}
+    client = await Owner(page, here).call(identity.get_client, client_id)
+    if wrong := unknown(await choices(page, client), owner):
+        errors = dict.fromkeys(wrong, page.translate("operator.not-listed"))
+        return await _client_page(page, client_id, errors, 422, owner=owner)
+    try:
+        await Owner(page, here).call(identity.move_client, client_id, owner["department"], owner["hall"])
+    except InvalidInput as invalid:
+        return await _client_page(page, client_id, _describe_errors(page, invalid), 422, owner=owner)
+    except TooManyAttempts as error:
+        wait = page.translate("second.wait", seconds=error.args[0])
+        return await _client_page(page, client_id, {"department": wait}, 429, owner=owner)
     return RedirectResponse(f"{here}?done=1", 303)
 
 
@@ -149,11 +169,18 @@ async def make_client_change(page: ThisPage, client_id: ClientId, change: Change
 
 
 async def _client_page(
-    page: Page, client_id: str, errors: dict[str, str], status: int = 200, entered: ClientDetails | None = None
+    page: Page,
+    client_id: str,
+    errors: dict[str, str],
+    status: int = 200,
+    entered: ClientDetails | None = None,
+    owner: dict[str, str | None] | None = None,
 ) -> Response:
+    """`entered` and `owner` are what was posted in one of the page's two forms."""
     client = await Owner(page, f"{CLIENTS}/{client_id}").call(identity.get_client, client_id)
     done = "done" in page.request.query_params and not errors
-    return _render(page, "admin/client.html", status, client=client, entered=entered, faults=errors, done=done)
+    forms: dict[str, Any] = {"entered": entered, "owner": owner, "choices": await choices(page, client)}
+    return _render(page, "admin/client.html", status, client=client, faults=errors, done=done, **forms)
 
 
 def _render(page: Page, template: str, status: int = 200, **context: Any) -> Response:

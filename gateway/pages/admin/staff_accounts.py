@@ -6,28 +6,29 @@ URLs contain the subject of an account and not its user name, since URLs are log
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from contextlib import suppress
-from typing import Annotated, Any, Concatenate
+from typing import Annotated, Any
 from uuid import UUID
 
 from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.staff_changes import NO_HALL, PostChange
 from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_invitations import invited_page
 from gateway.pages.admin.staff_workplaces import Choices, choices, office_hint, unknown
-from gateway.rpc.calls import P
+from gateway.pages.admin.stranded_work import describe_stranded_work
 from gateway.rpc.methods import identity
-from gateway.web.confirm_page import Confirmation, render_confirmation
+from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
+from gateway.web.secret_forms import read_form_key, render_already_shown
 from onehall.contracts import typed
 from onehall.contracts.actors import STAFF_ROLES
-from onehall.contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts, UsernameTaken
+from onehall.contracts.errors import Fault, IdempotencyKeyReused, InvalidInput, NotFound, TooManyAttempts, UsernameTaken
 
 router = Router(prefix="/operator")
 
@@ -47,6 +48,13 @@ SESSIONS_END = {
 }
 """Changes that sign the account's owner out everywhere. A page asks for a confirmation first, and each change has the
 keys of that page's texts."""
+STRANDING = {
+    "grant": ("stranded.ask-grant", "operator.grant-button"),
+    "revoke": ("stranded.ask-revoke", "operator.revoke-button"),
+}
+"""The keys of the question and its button, for changes that ask only if they strand work."""
+NOTHING_ENTERED = PostChange(action="grant", roles=[], department=None, hall=None, region=None)
+DISABLING = PostChange(action="disable", roles=[], department=None, hall=None, region=None)
 
 
 @router.get("/staff")
@@ -99,7 +107,11 @@ async def add_member(page: ThisPage) -> Response:
         await operator.call(identity.get_operator)
         return _new_page(page, offered, entered, dict.fromkeys(wrong, page.translate("operator.not-listed")), 422)
     try:
-        code = await operator.call(identity.add_staff_member, entered | {"locale": page.translate.language})
+        details = entered | {"locale": page.translate.language}
+        code = await operator.call(identity.add_staff_member, details, form_key=await read_form_key(page))
+    except IdempotencyKeyReused:
+        subject = await operator.call(identity.find_staff_member, typed.text(entered["username"]))
+        return render_already_shown(page, f"{STAFF}/{subject}")
     except InvalidInput as invalid:
         return _new_page(page, offered, entered, _errors_by_field(page, invalid), 422)
     except UsernameTaken:
@@ -127,17 +139,54 @@ async def show_member(page: ThisPage, subject: UUID) -> Response:
 async def grant(page: ThisPage, subject: UUID) -> Response:
     posted = await page.form()
     where = {name: _field(posted, name) or None for name in ("department", "hall", "region")}
+    entered = PostChange(
+        action="grant", roles=_roles(posted), department=where["department"], hall=where["hall"], region=where["region"]
+    )
+    if where["hall"] == NO_HALL:
+        where["hall"] = None
     if any(where.values()) and unknown(await choices(page), where):
         member = await Owner(page, f"{STAFF}/{subject}").call(identity.get_staff_member, str(subject))
         if wrong := unknown(await choices(page, member), where):
             errors = {f"grant-{name}": page.translate("operator.not-listed") for name in wrong}
-            return await _member_page(page, subject, errors, 422)
-    return await _change(page, subject, "grant", identity.grant_role, _roles(posted), *where.values())
+            return await _member_page(page, subject, errors, 422, entered)
+    return await _change_post(page, subject, entered, posted)
 
 
 @router.post("/staff/{subject:uuid}/revoke")
 async def revoke(page: ThisPage, subject: UUID) -> Response:
-    return await _change(page, subject, "revoke", identity.revoke_role, _roles(await page.form()))
+    posted = await page.form()
+    entered = PostChange(action="revoke", roles=_roles(posted), department=None, hall=None, region=None)
+    return await _change_post(page, subject, entered, posted)
+
+
+async def _change_post(page: Page, subject: UUID, entered: PostChange, posted: FormData) -> Response:
+    """Give or remove roles. If that strands work, say so first, and ask."""
+    if is_cancelled(posted):
+        return await _member_page(page, subject, entered=entered)
+    here, account = f"{STAFF}/{subject}", str(subject)
+    operator = Owner(page, here)
+    try:
+        if not is_confirmed(posted):
+            preview = await operator.call(identity.get_post_preview, account, entered)
+            if stranded := await describe_stranded_work(page, preview):
+                title, button = STRANDING[entered["action"]]
+                question = Confirmation(
+                    title=page.translate(title, name=preview["name"]),
+                    ends=stranded,
+                    button=page.translate(button),
+                    keep=page.translate("sure.go-back"),
+                    action_url=f"{here}/{entered['action']}",
+                    fields=fields_of(posted),
+                )
+                return render_confirmation(page, question)
+        if entered["action"] == "grant":
+            workplace = entered["department"], entered["hall"], entered["region"]
+            await operator.call(identity.grant_role, account, entered["roles"], *workplace)
+        else:
+            await operator.call(identity.revoke_role, account, entered["roles"])
+    except (InvalidInput, TooManyAttempts) as error:
+        return await _show_refusal(page, subject, error, entered)
+    return RedirectResponse(f"{here}?done=1", 303)
 
 
 @router.get("/staff/{subject:uuid}/{change}")
@@ -147,13 +196,18 @@ async def ask_before_changing(page: ThisPage, subject: UUID, change: str) -> Res
     here = f"{STAFF}/{subject}"
     if change not in SESSIONS_END:
         return RedirectResponse(here, 303)
-    member = await Owner(page, here).call(identity.get_staff_member, str(subject))
+    if change == "disable":
+        preview = await Owner(page, here).call(identity.get_post_preview, str(subject), DISABLING)
+        name, stranded = preview["name"], await describe_stranded_work(page, preview)
+    else:
+        member = await Owner(page, here).call(identity.get_staff_member, str(subject))
+        name, stranded = member["name"], []
     title, ends, button = SESSIONS_END[change]
     return render_confirmation(
         page,
         Confirmation(
-            title=page.translate(title, name=member["name"]),
-            ends=[page.translate(ends)],
+            title=page.translate(title, name=name),
+            ends=[*stranded, page.translate(ends)],
             button=page.translate(button),
             keep=page.translate("sure.go-back"),
             page=here,
@@ -166,34 +220,34 @@ async def ask_before_changing(page: ThisPage, subject: UUID, change: str) -> Res
 async def change_plainly(page: ThisPage, subject: UUID, change: str) -> Response:
     if change not in PLAIN:
         raise NotFound("page", "")
-    return await _change(page, subject, change, PLAIN[change])
-
-
-async def _change(
-    page: Page,
-    subject: UUID,
-    form: str,
-    method: Callable[Concatenate[Any, str, str, P], object],
-    /,
-    *args: P.args,
-    **kwargs: P.kwargs,
-) -> Response:
     here = f"{STAFF}/{subject}"
     try:
-        await Owner(page, here).call(method, str(subject), *args, **kwargs)
-    except InvalidInput as invalid:
-        return await _member_page(page, subject, _errors_by_field(page, invalid, form), 422)
-    except TooManyAttempts as error:
-        return await _member_page(page, subject, {"": page.translate("second.wait", seconds=error.args[0])}, 429)
+        await Owner(page, here).call(PLAIN[change], str(subject))
+    except (InvalidInput, TooManyAttempts) as error:
+        return await _show_refusal(page, subject, error, NOTHING_ENTERED)
     return RedirectResponse(f"{here}?done=1", 303)
 
 
-async def _member_page(page: Page, subject: UUID, errors: dict[str, str] | None = None, status: int = 200) -> Response:
+async def _show_refusal(
+    page: Page, subject: UUID, error: InvalidInput | TooManyAttempts, entered: PostChange
+) -> Response:
+    if isinstance(error, InvalidInput):
+        return await _member_page(page, subject, _errors_by_field(page, error, entered["action"]), 422, entered)
+    return await _member_page(page, subject, {"": page.translate("second.wait", seconds=error.args[0])}, 429, entered)
+
+
+async def _member_page(
+    page: Page,
+    subject: UUID,
+    errors: dict[str, str] | None = None,
+    status: int = 200,
+    entered: PostChange = NOTHING_ENTERED,
+) -> Response:
     member = await Owner(page, f"{STAFF}/{subject}").call(identity.get_staff_member, str(subject))
-    done = "done" in page.request.query_params and not errors
-    context: dict[str, Any] = {"done": done, "faults": errors or {}, "all_roles": STAFF_ROLES}
+    done = "" if errors else page.request.query_params.get("done", "")
+    context: dict[str, Any] = {"done": done, "faults": errors or {}, "all_roles": STAFF_ROLES, "no_hall": NO_HALL}
     context |= {"choices": await choices(page, member), "office_hint": office_hint(page, member)}
-    return page.render("admin/staff_member.html", status, member=member, **context)
+    return page.render("admin/staff_member.html", status, member=member, entered=entered, **context)
 
 
 def _errors_by_field(page: Page, invalid: InvalidInput, form: str = "") -> dict[str, str]:

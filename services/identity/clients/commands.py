@@ -19,6 +19,7 @@ from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity import commands
 from services.identity.clients import domain, queries
 from services.identity.core import client_store, store
+from services.identity.core.account_creation import require_own_name
 from services.identity.core.clients.domain import (
     AUTHORIZATION_CODE,
     CLIENT_CREDENTIALS,
@@ -61,7 +62,6 @@ def add_event_client(tx: Transaction, department: str, name: str) -> ClientWithS
     store.lock_owners(tx.session)
     known = queries.list_event_clients(tx.session, tx.now, department)
     names = [client["name"] for client in known if client["status"] == "enabled"]
-    # this also keeps a form that is sent twice from creating two clients
     if name.strip() in names:
         raise InvalidInput([Fault(pointer="/name", rule="unique", value="client-name")])
     if len(names) >= domain.MAX_EVENT_CLIENTS:
@@ -89,6 +89,24 @@ def change_client(tx: Transaction, client_id: str, details: ClientDetails) -> No
     if fields:
         store.save_client(tx.session, changed)
         _record(tx, client_id, f"changed {', '.join(fields)}")
+
+
+def move_client(tx: Transaction, client_id: str, department: str | None, hall: str | None) -> None:
+    """Give a client another department, and a system also another hall. A trigger ends its tokens, which name both.
+    Raise `InvalidInput`, or `NotPermitted` for a client that no page edits or that an organisation owns."""
+    client = client_store.lock_client(tx.session, client_id) if is_text(client_id) else None
+    if not queries.get_client(tx.session, tx.now, client_id)["can_edit"] or client is None or client.organisation:
+        raise NotPermitted("manage_clients")
+    moved = replace(client, department=department)
+    if CLIENT_CREDENTIALS in client.grants:
+        moved = replace(moved, hall=hall)
+        if department is None and client.department is not None:
+            raise InvalidInput([Fault(pointer="/department", rule="required", value=None)])
+    require_valid_client(moved)
+    require_own_name(tx.session, department, None)
+    if moved != client:
+        store.save_client(tx.session, moved)
+        _record(tx, client_id, f"moved to {department or '-'} {moved.hall or '-'}")
 
 
 def _apply_details(client: Client, details: ClientDetails) -> Client:

@@ -40,14 +40,20 @@ class ClientEntrypoints(IdentityBase):
             return queries.get_client(tx.session, tx.now, client_id)
 
     @rpc
-    def add_client(self, session: str, new: NewClient) -> ClientWithSecret:
+    def add_client(self, session: str, new: NewClient, form_key: str) -> ClientWithSecret:
         with self._change_as_operator(session) as tx:
+            require_first_use(tx, form_key, f"new {UNSTORABLE.sub('', new['id'])}")
             return commands.add_client(tx, new)
 
     @rpc
     def change_client(self, session: str, client_id: str, details: ClientDetails) -> None:
         with self._change_as_operator(session) as tx:
             commands.change_client(tx, client_id, details)
+
+    @rpc
+    def move_client(self, session: str, client_id: str, department: str | None, hall: str | None) -> None:
+        with self._change_as_operator(session) as tx:
+            commands.move_client(tx, client_id, department, hall)
 
     @rpc
     def rotate_client_secret(self, session: str, client_id: str, immediately: bool, form_key: str) -> ClientWithSecret:
@@ -77,9 +83,11 @@ class ClientEntrypoints(IdentityBase):
             return queries.list_event_clients(tx.session, tx.now, _require_supervisor(tx, session))
 
     @rpc
-    def add_event_client(self, session: str, name: str) -> ClientWithSecret:
+    def add_event_client(self, session: str, name: str, form_key: str) -> ClientWithSecret:
         with self._transaction() as tx:
-            return commands.add_event_client(tx, _require_fresh_supervisor(tx, session), name)
+            department = _require_fresh_supervisor(tx, session)
+            require_first_use(tx, form_key, f"new {department} {UNSTORABLE.sub('', name)}")
+            return commands.add_event_client(tx, department, name)
 
     @rpc
     def rotate_event_client_secret(

@@ -907,7 +907,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0072');
+INSERT INTO alembic_version VALUES ('0073');
 
 INSERT INTO history VALUES (0);
 
@@ -1177,6 +1177,8 @@ CREATE INDEX access_changes_by_transaction ON access_changes USING btree (transa
 CREATE INDEX access_log_by_time ON access_log USING btree (at, id);
 
 CREATE INDEX access_log_of_account ON access_log USING btree (account, at, id);
+
+CREATE INDEX access_log_of_case ON access_log USING btree (number, at, id) WHERE (number IS NOT NULL);
 
 CREATE INDEX access_log_of_counters ON access_log USING btree (at, id) WHERE (what = 'account'::text);
 

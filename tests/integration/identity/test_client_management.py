@@ -46,6 +46,12 @@ class Pages(ClientEntrypoints):
     def __call__(self, method, *arguments):
         return getattr(self, method)(self.secret, *arguments)
 
+    def add_client(self, session, new, form_key=None):
+        return super().add_client(session, new, form_key or secrets.token_hex())
+
+    def add_event_client(self, session, name, form_key=None):
+        return super().add_event_client(session, name, form_key or secrets.token_hex())
+
     def rotate_client_secret(self, session, client_id, immediately=False, form_key=None):
         return super().rotate_client_secret(session, client_id, immediately, form_key or secrets.token_hex())
 
@@ -318,3 +324,25 @@ def test_a_change_needs_the_browser_and_a_recent_sign_in(driver, operator, super
 def test_a_uri_that_would_not_work_is_refused_for_its_real_fault(operator, field, uri, rule):
     details = DETAILS | {"redirect_uris": [CALLBACK], field: [uri]}
     assert refusal(operator, "change_client", add(operator, "app"), details) == [(rule, uri)]
+
+
+def test_a_form_adds_its_client_once_and_only_another_form_finds_the_id_taken(operator, supervisor):
+    new = DETAILS | {"template": "kiosk", "id": f"c-{secrets.token_hex(5)}", "scopes": []}
+    new |= {"department": None, "hall": None}
+    for pages, method, details in ((operator, "add_client", new), (supervisor, "add_event_client", "Reader")):
+        pages(method, details, "pressed")
+        with pytest.raises(IdempotencyKeyReused):
+            pages(method, details, "pressed")
+        with pytest.raises(InvalidInput):
+            pages(method, details, "another")
+
+
+def test_a_moved_system_keeps_its_secret_and_works_for_the_new_department(driver, operator):
+    client = add(operator)
+    assert refusal(operator, "move_client", client, None, None) == [("required", None)]
+    operator("move_client", client, "housing", "civic-centre")
+    token = driver.as_client(client, "token", grant_type="client_credentials").json["access_token"]
+    assert claims_of(token)["department"] == "housing"
+    assert operator("get_client", client)["hall"] == "civic-centre"
+    with pytest.raises(NotPermitted):
+        operator("move_client", "notify", "housing", None)

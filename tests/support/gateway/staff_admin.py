@@ -23,6 +23,12 @@ MEMBER: dict[str, Any] = {
     "sessions": 1,
     "last_sign_in": AT,
     "is_own": False,
+    "is_invited": False,
+    "contacts": {
+        "email": {"value": "wang@exmaple.org", "is_confirmed": False},
+        "phone": {"value": "138****5678", "is_confirmed": True},
+        "is_external": False,
+    },
 }
 STATE = {"state": "open", "reported_at": AT, "due_at": AT, "answered_at": None}
 REPORT: dict[str, Any] = STATE | {
@@ -102,6 +108,8 @@ OPERATOR = {
     "identity.print_invitations": [SLIP],
     "identity.get_in_use": {"departments": ["archives"], "halls": ["annex"]},
     "identity.find_staff_member": ID,
+    "identity.get_post_preview": {"name": MEMBER["name"], "planned": None, "last_officer_of": None},
+    "identity.correct_staff_member": True,
     "identity.grant_role": None,
     "identity.revoke_role": None,
     "identity.disable_account": None,

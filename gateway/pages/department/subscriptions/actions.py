@@ -183,7 +183,9 @@ async def _delete(press: Press) -> Response:
 
 async def _add_client(press: Press) -> Response:
     queue = await _require_queue(press)
-    return _show_client(press, queue, await press.supervisor.call(identity.add_event_client, press.text("client_name")))
+    form_key = await read_form_key(press.page)
+    added = await press.supervisor.call(identity.add_event_client, press.text("client_name"), form_key=form_key)
+    return _show_client(press, queue, added)
 
 
 async def _rotate_client(press: Press) -> Response:

@@ -7,7 +7,9 @@ import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
+from chassis.domain.responses.staff_changes import NO_HALL
 from onehall.contracts.actors import STAFF_ROLES, Actor
+from onehall.contracts.city import PostCount
 from onehall.contracts.errors import Fault, NotPermitted
 from onehall.contracts.filters import is_part
 
@@ -47,12 +49,17 @@ class Post:
         self, roles: Iterable[str], department: str | None, hall: str | None, region: str | None = None
     ) -> Post:
         """Return the post (roles, department and hall) that a member of staff has after getting more roles, or another
-        department or hall. If the department changes, the roles in the old department are lost."""
+        department or hall. If the department changes, the roles in the old department are lost. `NO_HALL` removes the
+        hall."""
         retained = () if self._leaves(department) else self.roles
+        if hall == NO_HALL:
+            hall = None
+        elif not hall and retained:
+            hall = self.hall
         return Post(
             in_order((*retained, *roles)),
             department or self.department,
-            hall or (self.hall if retained else None),
+            hall or None,
             region or self.region,
         )
 
@@ -80,6 +87,11 @@ class Post:
         others."""
         lost = {CLERK, OFFICER} & set(before.roles) - set(self.roles)
         return bool(lost) or before._leaves(self.department)
+
+    def count(self, people: int) -> PostCount:
+        """Return the count of so many people in this post. It is negative for people who give the post up."""
+        officers = people * (OFFICER in self.roles)
+        return PostCount(department=self.department, hall=self.hall, staff=people, officers=officers, clients=0)
 
     def _leaves(self, department: str | None) -> bool:
         return self.department is not None and department not in (None, self.department)

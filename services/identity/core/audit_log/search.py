@@ -13,19 +13,24 @@ from chassis.db.database import Session
 from chassis.domain.responses.audit import LogEntry, LogFilters, LogPage
 from chassis.util import pagination
 from chassis.util.timestamps import time_view
-from onehall.contracts import access
+from onehall.contracts import access, typed
 from onehall.contracts.actors import STAFF_ROLES
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.core import tables
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.accounts.roles import AUDITOR, require_auditor
-from services.identity.core.audit_log.commands import record_access, record_action
+from services.identity.core.audit_log import store
+from services.identity.core.audit_log.commands import record_accesses, record_action
 from services.identity.core.audit_log.domain import DataAccess, administrative_access
 from services.identity.core.audit_log.tables import entries
+from services.identity.core.identifiers import lookup
+from services.identity.core.identifiers import store as identifiers
+from services.identity.core.identifiers.domain import KINDS, normalize
 from services.identity.core.text_validation import is_text
 from services.identity.core.transaction import Call, Transaction
 
 BATCH_SIZE = 1_000
+MAX_CLAIMS = 10
 _COLUMNS = [column for column in entries.c if column.name != "hash"]
 
 
@@ -42,6 +47,7 @@ class Filters:
     what: str | None = None
     since: datetime | None = None
     before: datetime | None = None
+    number: str | None = None
 
 
 def list_entries(call: Call, filters: Filters, batch: int = BATCH_SIZE) -> Iterator[dict[str, Any]]:
@@ -70,15 +76,40 @@ def list_page(tx: Transaction, wanted: LogFilters, cursor: str | None = None, li
     `NotPermitted`, or `InvalidInput`, also for a name that neither an account nor an entry has."""
     require_auditor(tx.actor)
     size, before = pagination.require_limit(limit), pagination.decode_time_and_id(cursor)
-    filters = _require_filters(tx.session, wanted)
-    rows = _load_newest(tx.session, filters, before, size + 1)
-    record_access(tx, _audit(tx, filters.account))
+    filters = _require_filters(wanted)
+    accounts = _require_people(tx, "account", wanted.get("account"))
+    viewers = _require_people(tx, "viewer", wanted.get("viewer"))
+    found = _matching(filters)
+    if accounts:
+        # entries from before a merge still have the earlier accounts' ids
+        merged = [earlier for account in accounts for earlier in store.list_accounts_of(tx.session, account)]
+        found = found.where(entries.c.account.in_(merged))
+    if viewers:
+        found = found.where(entries.c.viewer.in_(viewers))
+    rows = _load_newest(tx.session, found, before, size + 1)
+    _record_search(tx, accounts, filters.number, rows)
     shown = rows[:size]
     following = pagination.encode_time_and_id(shown[-1].at, shown[-1].id) if len(rows) > size else None
     return LogPage(items=[_named_view(row) for row in shown], next=following)
 
 
-def _require_filters(session: Session, wanted: LogFilters) -> Filters:
+def _record_search(tx: Transaction, accounts: list[str], number: str | None, rows: list[Any]) -> None:
+    """Record the search in the log of each person whom it was about."""
+    if number is not None and rows:
+        # a number that found nothing is not recorded, because it may be an ID number in the wrong field
+        concerned = {row.account for row in rows}
+        record_accesses(tx, [replace(_audit(tx, account), number=number) for account in concerned])
+    else:
+        record_accesses(tx, [_audit(tx, account) for account in accounts or [tx.actor.subject]])
+
+
+def record_failed_search(tx: Transaction) -> None:
+    """Record that a search has found no such person, because that also tells the auditor who has no account."""
+    record_action(tx, replace(_audit(tx, None), detail="searched-unknown"))
+
+
+def _require_filters(wanted: LogFilters) -> Filters:
+    """Return the filters that name no person."""
     for name, value in wanted.items():
         if not isinstance(value, str) or (value and not is_text(value)):
             raise _invalid(name)
@@ -89,8 +120,7 @@ def _require_filters(session: Session, wanted: LogFilters) -> Filters:
     if since and before and before <= since:
         raise _invalid("before")
     return Filters(
-        account=_require_subject(session, "account", wanted.get("account")),
-        viewer=_require_subject(session, "viewer", wanted.get("viewer")),
+        number=typed.case_number(wanted.get("number") or "") or None,
         department=wanted.get("department") or None,
         what=what,
         since=since,
@@ -105,11 +135,25 @@ def _require_time(name: str, value: str | None) -> datetime | None:
         raise _invalid(name) from None
 
 
-def _require_subject(session: Session, name: str, value: str | None) -> str | None:
-    try:
-        return _subject(session, value or None)
-    except NotFound:
-        raise _invalid(name) from None
+def _require_people(tx: Transaction, name: str, entered: str | None) -> list[str]:
+    """Return the accounts that the text of a filter means, and none for an empty one.
+
+    A number or an address means the person who has confirmed it. If nobody has, it means those who have entered it,
+    because many people apply without ever having their ID number checked.
+    """
+    if not entered:
+        return []
+    if named := lookup.list_named(tx.session, tx.keys.vault, entered):
+        return [named[0].subject]
+    claims = []
+    for kind in KINDS:
+        if value := normalize(kind, entered):
+            claims += identifiers.list_claims(tx.session, tx.keys.vault, (kind, value), MAX_CLAIMS)
+    if claims:
+        return claims
+    if _is_in_log(tx.session, entered):
+        return [entered]
+    raise InvalidInput([Fault(pointer=f"/{name}", rule="format", value=None)])
 
 
 def _invalid(name: str) -> InvalidInput:
@@ -138,10 +182,14 @@ def _subject(session: Session, named: str | None) -> str | None:
     ).scalar()
     if known is not None:
         return str(known)
-    is_in = select(entries.c.id).where((entries.c.account == named) | (entries.c.viewer == named)).limit(1)
-    if session.execute(is_in).first() is None:
+    if not _is_in_log(session, named):
         raise NotFound("account", named)
     return named
+
+
+def _is_in_log(session: Session, named: str) -> bool:
+    found = select(entries.c.id).where((entries.c.account == named) | (entries.c.viewer == named)).limit(1)
+    return session.execute(found).first() is not None
 
 
 def _load(session: Session, filters: Filters, after: tuple[datetime, str] | None, limit: int) -> list[Any]:
@@ -153,9 +201,9 @@ def _load(session: Session, filters: Filters, after: tuple[datetime, str] | None
     return list(session.execute(found.order_by(entries.c.at, entries.c.id).limit(limit)))
 
 
-def _load_newest(session: Session, filters: Filters, before: tuple[datetime, str] | None, limit: int) -> list[Any]:
+def _load_newest(session: Session, matching: Select[Any], before: tuple[datetime, str] | None, limit: int) -> list[Any]:
     account = tables.accounts.c
-    found = _matching(filters).add_columns(
+    found = matching.add_columns(
         select(account.username).where(account.subject == entries.c.account).label("account_name"),
         select(account.username).where(account.subject == entries.c.viewer).label("viewer_name"),
     )
@@ -166,7 +214,7 @@ def _load_newest(session: Session, filters: Filters, before: tuple[datetime, str
 
 def _matching(filters: Filters) -> Select[Any]:
     found = select(*_COLUMNS)
-    for name in ("account", "viewer", "department", "what"):
+    for name in ("account", "viewer", "department", "what", "number"):
         value = getattr(filters, name)
         if value is not None:
             found = found.where(entries.c[name] == value)

@@ -8,10 +8,13 @@ same time would wait for one row.
 from __future__ import annotations
 
 from chassis.db.database import Session
+from chassis.domain.responses.audit import LogFilters, LogPage
 from chassis.runtime.event_handlers import on_event
+from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from chassis.util import clock
 from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput
 from services.identity.core.audit_log import commands as access_log_commands
 from services.identity.core.audit_log import hash_chain, integrity_check, search, sign_ins
 from services.identity.core.audit_log import queries as access_log_queries
@@ -22,7 +25,17 @@ from services.identity.core.base import IdentityBase, rpc_in_transaction
 class AccessLogEntrypoints(IdentityBase):
     list_staff_changes = rpc_in_transaction(access_log_queries.list_staff_changes)
     list_counter_accounts = rpc_in_transaction(access_log_queries.list_counter_accounts)
-    list_log_entries = rpc_in_transaction(search.list_page)
+
+    @rpc
+    def list_log_entries(self, filters: LogFilters, cursor: str | None, limit: int | None) -> LogPage:
+        try:
+            with self._transaction() as tx:
+                return search.list_page(tx, filters, cursor, limit)
+        except InvalidInput as invalid:
+            if invalid.faults[0]["pointer"] in ("/account", "/viewer"):
+                with self._transaction() as tx:
+                    search.record_failed_search(tx)
+            raise
 
     @on_event("data.viewed")
     def on_data_viewed(self, session: Session, envelope: Envelope) -> None:

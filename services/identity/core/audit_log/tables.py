@@ -32,6 +32,7 @@ entries = Table(
     Column("hash", LargeBinary),
     Index("access_log_of_account", "account", "at", "id"),
     Index("access_log_of_viewer", "viewer", "at", "id"),
+    Index("access_log_of_case", "number", "at", "id", postgresql_where=text("number IS NOT NULL")),
     Index("access_log_by_time", "at", "id"),
     Index("access_log_of_failures", "at", "id", postgresql_where=text("what = 'sign-in-failed'")),
     Index("access_log_of_staff", "at", "id", postgresql_where=text("what = 'staff'")),

@@ -136,17 +136,7 @@ def _count_post_changes(steps: Sequence[_Step]) -> list[PostCount]:
             changes[step.known.post] -= 1
         if step.person:
             changes[step.person.post] += 1
-    return [
-        PostCount(
-            department=post.department,
-            hall=post.hall,
-            staff=count,
-            officers=count * ("officer" in post.roles),
-            clients=0,
-        )
-        for post, count in changes.items()
-        if count
-    ]
+    return [post.count(people) for post, people in changes.items() if people]
 
 
 def _load(session: Session, subjects: Collection[str] | None = None) -> list[Known]:

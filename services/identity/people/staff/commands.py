@@ -71,12 +71,7 @@ def grant(
     Raise `InvalidInput`, `NotFound`, or `NotPermitted` for the caller's own account.
     """
     member = require_member(tx, username)
-    post = member.post.granted(roles, department, hall, region)
-    errors = staff_errors(post.roles, post.department, post.hall, post.region)
-    if not post.roles:
-        errors.append(Fault(pointer="/roles", rule="minItems", value=1))
-    if errors:
-        raise InvalidInput(errors)
+    post = plan_grant(member.post, roles, department, hall, region)
     require_own_name(tx.session, post.department, None)
     _change(tx, member, post, "granted")
     if not by_office:
@@ -93,16 +88,33 @@ def revoke(tx: Transaction, username: str, roles: Collection[str], *, by_office:
     Raise `NotFound`, `InvalidInput`, `NotPermitted`.
     """
     member = require_member(tx, username)
-    missing = [role for role in roles if role not in member.post.roles]
-    if missing:
-        raise InvalidInput([Fault(pointer="/roles", rule="has", value=role) for role in missing])
-    post = member.post.revoked(roles or member.post.roles)
-    errors = staff_errors(post.roles, post.department, post.hall, post.region)
-    if errors:
-        raise InvalidInput(errors)
+    post = plan_revoke(member.post, roles)
     _change(tx, member, post, "revoked")
     if not by_office:
         _overrule_office(tx, member, post, ())
+    return post
+
+
+def plan_grant(
+    before: Post, roles: Collection[str], department: str | None, hall: str | None, region: str | None
+) -> Post:
+    """Return the post that `grant` would save. Raise `InvalidInput`."""
+    post = before.granted(roles, department, hall, region)
+    if not post.roles:
+        raise InvalidInput([Fault(pointer="/roles", rule="minItems", value=1)])
+    if errors := staff_errors(post.roles, post.department, post.hall, post.region):
+        raise InvalidInput(errors)
+    return post
+
+
+def plan_revoke(before: Post, roles: Collection[str]) -> Post:
+    """Return the post that `revoke` would save. Raise `InvalidInput`."""
+    missing = [role for role in roles if role not in before.roles]
+    if missing:
+        raise InvalidInput([Fault(pointer="/roles", rule="has", value=role) for role in missing])
+    post = before.revoked(roles or before.roles)
+    if errors := staff_errors(post.roles, post.department, post.hall, post.region):
+        raise InvalidInput(errors)
     return post
 
 
@@ -256,5 +268,10 @@ def _change(tx: Transaction, member: Member, post: Post, done: str) -> None:
     if set(post.roles) - set(member.post.roles):
         sessions.end_apps_with_staff_roles(tx, member.subject)
     record_change(tx, member.subject, f"{done} {post.words}")
-    if post.has_gained(member.post) and member.disabled_at is None:
+    if member.disabled_at is not None:
+        return
+    if post.has_gained(member.post):
         new_staff.record(tx, {member.subject: post})
+    elif member.post.hall and not post.hall:
+        # without a hall, an officer sees the cases of all regions
+        new_staff.record(tx, {member.subject: post}, "hall")

@@ -39,7 +39,7 @@ PAGE_SIZE: Final = 50
 
 _ADD: Final = text("INSERT INTO new_staff SELECT * FROM json_populate_recordset(CAST(NULL AS new_staff), :rows)")
 
-Reason = Literal["role", "invitation", "password", "factors", "merge"]
+Reason = Literal["role", "invitation", "password", "factors", "merge", "details", "hall"]
 
 
 def record_credentials(tx: Transaction, subjects: Collection[str], reason: Reason) -> None:

@@ -55,8 +55,12 @@ def open_account(call: Call, new: NewMember) -> str:
     """Open an account for a new member of staff, and return the code of their invitation. Raise `UsernameTaken`,
     `InvalidInput`."""
     with call.transaction() as tx:
-        require_own_name(tx.session, new.account.department, None)
-        codes = open_accounts(tx, [new])
+        return open_account_in(tx, new)
+
+
+def open_account_in(tx: Transaction, new: NewMember) -> str:
+    require_own_name(tx.session, new.account.department, None)
+    codes = open_accounts(tx, [new])
     if not codes:
         raise UsernameTaken(new.account.username)
     return codes[new.account.subject]

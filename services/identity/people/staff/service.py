@@ -9,6 +9,7 @@ from typing import Any
 from chassis.db import change_log
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.domain.responses.staff_changes import PostChange, PostPreview, StaffDetails
 from chassis.domain.responses.staff_import import ListedStaff, StaffImportResult, StaffRow
 from chassis.domain.responses.staff_invitations import InvitedCount, Slip
 from chassis.runtime.rpc import rpc
@@ -20,7 +21,16 @@ from services.identity.core.accounts.roles import require_operator
 from services.identity.core.base import IdentityBase, rpc_in_transaction
 from services.identity.core.secret_forms import require_first_use
 from services.identity.core.transaction import Transaction
-from services.identity.people.staff import bulk_import, commands, invitations, new_staff, onboarding, queries
+from services.identity.people.staff import (
+    bulk_import,
+    commands,
+    corrections,
+    invitations,
+    new_staff,
+    onboarding,
+    post_preview,
+    queries,
+)
 from services.identity.people.staff.operator_auth import require_fresh_operator, require_present_operator
 
 PAGE_SIZE = 50
@@ -95,6 +105,8 @@ class StaffEntrypoints(IdentityBase):
         with self._transaction() as tx:
             require_fresh_operator(tx, session)
             shown = queries.show(tx, queries.name_of(tx.session, subject))
+            if shown["roles"]:
+                shown["contacts"] = corrections.get_contacts(tx, subject)
             return shown | {"is_own": subject == tx.actor.subject}
 
     @rpc
@@ -104,12 +116,27 @@ class StaffEntrypoints(IdentityBase):
             require_fresh_operator(tx, session)
 
     @rpc
-    def add_staff_member(self, session: str, said: dict[str, Any]) -> str:
+    def add_staff_member(self, session: str, said: dict[str, Any], form_key: str) -> str:
         """Create a staff account. `said` (a released RPC parameter) is the payload with its details."""
         call, member = self._call(), onboarding.require_new_member(said)
         with call.transaction() as tx:
             require_fresh_operator(tx, session, counted=True)
-        return onboarding.open_account(call, member)
+        with call.transaction() as tx:
+            require_first_use(tx, form_key, f"new {member.account.username}")
+            return onboarding.open_account_in(tx, member)
+
+    @rpc
+    def correct_staff_member(self, session: str, subject: str, details: StaffDetails) -> bool:
+        with self._change(session, subject) as (tx, _):
+            return corrections.correct(tx, subject, details)
+
+    @rpc
+    def get_post_preview(self, session: str, subject: str, change: PostChange) -> PostPreview:
+        if change["action"] != "disable":
+            _require_choice(change["roles"], change["department"], change["hall"], change["region"])
+        with self._transaction() as tx:
+            require_fresh_operator(tx, session)
+            return post_preview.preview(tx, queries.name_of(tx.session, subject), change)
 
     @rpc
     def list_invited_staff(self, session: str) -> list[InvitedCount]:
@@ -141,14 +168,13 @@ class StaffEntrypoints(IdentityBase):
         hall: str | None = None,
         region: str | None = None,
     ) -> None:
+        _require_choice(roles, department, hall, region)
         with self._change(session, subject) as (tx, username):
             commands.grant(tx, username, roles, department=department, hall=hall, region=region)
 
     @rpc
     def revoke_role(self, session: str, subject: str, roles: list[str]) -> None:
-        if not roles:
-            # at the command line, this means all roles. On a page, it means that the operator has chosen nothing
-            raise InvalidInput([Fault(pointer="/roles", rule="minItems", value=1)])
+        _require_choice(roles)
         with self._change(session, subject) as (tx, username):
             commands.revoke(tx, username, roles)
 
@@ -174,3 +200,9 @@ class StaffEntrypoints(IdentityBase):
         with self._transaction() as tx:
             require_fresh_operator(tx, session, counted=True)
             yield tx, queries.name_of(tx.session, subject)
+
+
+def _require_choice(roles: list[str], *workplace: str | None) -> None:
+    """Refuse a form in which the operator has chosen nothing. At the command line, revoking no role means all roles."""
+    if not roles and not any(workplace):
+        raise InvalidInput([Fault(pointer="/roles", rule="minItems", value=1)])

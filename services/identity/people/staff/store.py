@@ -43,6 +43,7 @@ class Member:
     post: Post
     disabled_at: datetime | None
     paused_roles: tuple[str, ...] = ()
+    name: str = ""
 
 
 def lock_member(session: Session, username: str) -> Member | None:
@@ -52,14 +53,13 @@ def lock_member(session: Session, username: str) -> Member | None:
     Other transactions can still add rows that refer to the account. If they had to wait, they could block this
     transaction, because they may hold locks on sessions that will end here.
     """
-    found = select(_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.disabled_at, _ACCOUNT.paused_roles, *_POST).where(
-        _ACCOUNT.username == username, _ACCOUNT.closed_at.is_(None)
-    )
+    columns = (_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, _ACCOUNT.disabled_at, _ACCOUNT.paused_roles)
+    found = select(*columns, *_POST).where(_ACCOUNT.username == username, _ACCOUNT.closed_at.is_(None))
     row = session.execute(found.with_for_update(key_share=True)).first()
     if row is None:
         return None
     post = Post(tuple(row.roles), row.department, row.hall, row.region)
-    return Member(row.subject, row.username, post, row.disabled_at, tuple(row.paused_roles))
+    return Member(row.subject, row.username, post, row.disabled_at, tuple(row.paused_roles), row.name)
 
 
 def get_username(session: Session, subject: str) -> str | None:

@@ -356,3 +356,31 @@ def test_a_list_that_still_names_a_merged_department_moves_a_service_without_a_c
     import_list(town.old)
     assert not town.change(departments=[town.department(town.old, closed=True, successor=town.new)])["errors"]
     assert "0 new, 1 changed" in import_list(town.third)
+
+
+def test_reopening_counts_what_returns_and_releases_the_successors_cases(town):
+    meal = town.file_case(town.meals)
+    town.change(departments=[town.department(town.old, closed=True, successor=town.new)])
+    town.act(meal, "claim", officer(town.new))
+    town.call("release_moved_cases")
+    assigned = "SELECT assignee FROM cases WHERE number = :number"
+    assert town.query(assigned, number=meal)[0].assignee == officer(town.new).subject
+    town.posts = [post(town.new)]
+    result = town.change(departments=[town.department(town.old, closed=False)])
+    assert [(usage["code"], usage["services"], usage["cases"]) for usage in result["returning"]] == [(town.old, 2, 1)]
+    assert [office["department"] for office in result["unstaffed"]] == [town.old]
+    town.call("release_moved_cases")
+    assert town.query(assigned, number=meal)[0].assignee is None
+
+
+def test_an_officers_change_of_post_is_previewed_for_operators(town):
+    meal = town.file_case(town.meals)
+    town.act(meal, "claim", officer(town.old))
+    staying = {"account": officer(town.old).subject, "roles": ["officer"], "department": town.old, "hall": None}
+    staying |= {"has_left": False, "posts": town.posts, "post_changes": []}
+    assert town.call("get_stranded_work", staying, actor=OPERATOR) == {"released": 0, "unstaffed": []}
+    leaving = staying | {"roles": [], "department": None, "has_left": True, "post_changes": [post(town.old, -1)]}
+    unstaffed = {"department": town.old, "region": REGION, "items": [town.meals, town.visits], "cases": 1}
+    assert town.call("get_stranded_work", leaving, actor=OPERATOR) == {"released": 1, "unstaffed": [unstaffed]}
+    with pytest.raises(NotPermitted):
+        town.call("get_stranded_work", leaving, actor=officer(town.old))

@@ -132,3 +132,20 @@ def test_a_form_without_its_hidden_field_also_works_only_once():
     pressed, reloaded = (call[-1]["form_key"] for call in rpc.of("identity.rotate_client_secret"))
     assert pressed
     assert pressed == reloaded
+
+
+def test_reloading_a_new_client_leads_to_it():
+    _, gateway = at("operator", add_client=IdempotencyKeyReused("key"))
+    page = gateway.post("/operator/clients/new/website", data={"id": "museum"}, headers=PAGE).text
+    assert ("That has changed nothing" in page, f'href="{HERE}"' in page) == (True, True)
+
+
+def test_a_system_of_a_closed_department_moves_to_an_open_one():
+    system = CLIENT | {"grants": ["client_credentials"], "department": "old"}
+    rpc, gateway = at("operator", get_client=system, move_client=None)
+    set_city(departments=[{"code": code, "name": named(code), "closed": code != "new"} for code in ("old", "new", "x")])
+    assert 'value="old" selected' in gateway.get(HERE, headers=PAGE).text
+    refused = gateway.post(f"{HERE}/move", data={"department": "x", "hall": "civic-centre"}, headers=PAGE)
+    assert (refused.status_code, 'value="civic-centre" selected' in refused.text) == (422, True)
+    assert gateway.post(f"{HERE}/move", data={"department": "new"}, headers=PAGE).status_code == 303
+    assert rpc.of("identity.move_client") == [("s-1", "museum", "new", None)]

@@ -36,6 +36,7 @@ from tests.support.gateway.staff_admin import AT, CHAIN, ID, MEMBER, OVERVIEW, P
         ("operator", "/operator/staff"),
         ("operator", "/operator/staff/new"),
         ("operator", f"/operator/staff/{ID}"),
+        ("operator", f"/operator/staff/{ID}/details"),
         ("operator", "/operator/staff/invitations"),
         (None, "/join"),
         ("auditor", "/auditor/"),
@@ -72,7 +73,7 @@ def test_departments_and_halls_are_chosen_from_the_open_entries_or_kept():
     set_city(departments=[closed, {"code": "x-1", "name": named("档案馆")}], halls=[], regions=[])
     rpc, gateway = at("operator")
     assert options(gateway, "/operator/staff/new") == {"x-1": "档案馆"}
-    assert set(options(gateway, f"/operator/staff/{ID}")) == {"x-1", "civil-affairs", "civic-centre"}
+    assert set(options(gateway, f"/operator/staff/{ID}")) == {"x-1", "civil-affairs", "civic-centre", "-"}
     assert "There is no hall yet" in gateway.get("/operator/staff/new", headers=PAGE).text
     for address, department in (("new", "civil-affairs"), (f"{ID}/grant", "housng")):
         form = {"username": "wang", "name": "王五", "roles": ["officer"], "department": department}
@@ -165,6 +166,7 @@ def test_accepting_an_invitation_signs_in(address, signed_in, location):
             (["clerk"], None, "civic-centre", None),
         ),
         ("grant", {"roles": ["leader"], "region": "511600"}, "grant_role", (["leader"], None, None, "511600")),
+        ("grant", {"hall": "-"}, "grant_role", ([], None, "-", None)),
         ("revoke", {"roles": ["officer"]}, "revoke_role", (["officer"],)),
         ("disable", {}, "disable_account", ()),
         ("enable", {}, "enable_account", ()),
@@ -217,7 +219,7 @@ def test_setup_link_of_a_new_member_is_on_the_page_and_in_no_url():
     assert response.status_code == 200
     assert f"{BASE}/join/the-code" in response.text
     assert rpc.of("identity.add_staff_member") == [
-        ("s-1", form | {"department": "", "region": "", "phone": "", "locale": "en"})
+        ("s-1", form | {"department": "", "region": "", "phone": "", "locale": "en"}, {"form_key": ANY})
     ]
 
 
