@@ -20,6 +20,16 @@ def new(length: int = LENGTH) -> str:
     return formatted("".join(secrets.choice(ALPHABET) for _ in range(length)))
 
 
+def from_digest(digest: bytes) -> str:
+    """Return the code for a keyed hash of at least 16 bytes. The same hash always gives the same code."""
+    number = int.from_bytes(digest, "big")
+    characters = ""
+    for _ in range(LENGTH):
+        number, index = divmod(number, len(ALPHABET))
+        characters += ALPHABET[index]
+    return formatted(characters)
+
+
 def read(written: str, length: int = LENGTH) -> str:
     """Return the letters and digits of a code that somebody has typed or copied. It may have a word before it, or be in
     a whole link.

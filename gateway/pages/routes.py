@@ -165,7 +165,7 @@ from gateway.pages.online_forms import check as form_check
 from gateway.pages.online_forms import file_list as form_list
 from gateway.pages.online_forms import review as form_review
 from gateway.pages.platform.routes import ROUTERS as PLATFORM
-from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case, read_answer
+from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case, rate_venue, read_answer
 from gateway.pages.records import enquiries, oversight, proofs
 from gateway.pages.report import leader_report
 from gateway.pages.results import case_result, certificates, granted_cases, licence_changes, verify
@@ -370,6 +370,7 @@ _add(venue_management.router)
 _add(published_venues.router)
 for prefix in ("", KIOSK_CHANNEL.base):
     _add(read_answer.router, prefix)
+_add(rate_venue.router)
 for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):
     _add(part.router)
 for page_router in (*CITY, *PLATFORM):

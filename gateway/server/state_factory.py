@@ -94,4 +94,5 @@ def _build_ciphers(settings: GatewaySettings) -> Ciphers:
         download=make_cipher("download"),
         workbook=make_cipher("workbook"),
         table=make_cipher("table"),
+        rating=make_cipher("rating"),
     )

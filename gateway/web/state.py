@@ -48,6 +48,7 @@ class Ciphers:
     download: CookieCipher
     workbook: CookieCipher
     table: CookieCipher
+    rating: CookieCipher
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

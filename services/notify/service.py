@@ -70,6 +70,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_rectification(self, session: Session, envelope: Envelope) -> None:
         citizens.notify_rater(session, envelope)
 
+    @on_event("rectification.waiting")
+    def on_rectification_waiting(self, session: Session, envelope: Envelope) -> None:
+        escalations.save_of_waiting_rating(session, envelope)
+
     @on_event("rectification.escalated")
     def on_rectification_escalated(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_rating(session, envelope)

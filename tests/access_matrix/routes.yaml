@@ -641,6 +641,8 @@ open:
   - GET /api/v1/places/{place}
   - GET /rate/places/{place}
   - POST /rate/places/{place}
+  - GET /rate/places/{place}/thanks
+  - POST /rate/places/{place}/thanks
   - GET /login/with/{name}
   - GET /login/with/{name}/again
   - GET /login/from/{name}

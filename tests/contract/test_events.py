@@ -105,6 +105,7 @@ EXAMPLE = {
     "content": '{"directory":{"departments":[{"code":"housing","name":{"en":"Housing Bureau",',
     "rectification": "k7mn-p3xq-9rtw",
     "place": "w2pn-4xhd-k7mq",
+    "task": "to-verify",
     "sealed": "eyJhbGciOiJFQ0RILUVTIiwiZW5jIjoiQTI1NkdDTSJ9..aXY.c2VhbGVk.dGFn",
 }
 

@@ -14,6 +14,7 @@ from services.identity.people.staff import new_staff
 from tests.conftest import PORT, STATE
 from tests.harness.checkout import get_commit
 from tests.journeys.account_recovery import LockedOut
+from tests.journeys.bad_ratings import BadRating
 from tests.journeys.browser import Browser, translate
 from tests.journeys.care_homes import check_care_home
 from tests.journeys.city import DEPARTMENT, PASSWORD, SETTINGS, City, found_city
@@ -284,6 +285,11 @@ def test_a_case_goes_on_after_its_only_phone_is_lost(city):
 
 def test_a_case_goes_on_after_the_wait_of_a_recovery(city):
     LockedOut(city, "web").recover_after_waiting()
+
+
+@pytest.mark.parametrize("is_of_company", [False, True], ids=["person", "company"])
+def test_a_bad_rating_reaches_the_department_and_its_answer_the_author(city, is_of_company):
+    BadRating(city, is_of_company=is_of_company).travel()
 
 
 def test_a_resident_rates_a_care_home_that_an_officer_has_imported(city):

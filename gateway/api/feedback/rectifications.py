@@ -32,7 +32,8 @@ async def list_rectifications(
     cursor: Cursor = None,
     limit: Limit = 20,
 ) -> Response:
-    """List the open rectifications of the officer's department. Those that are due first are at the top."""
+    """List the open rectifications of the officer's department. Those that are due first are at the top. For a
+    supervisor, `all` includes those to review."""
     return JSONResponse(await services.by(actor).call(rating.list_rectifications, show, cursor, limit))
 
 

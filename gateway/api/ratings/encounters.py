@@ -58,9 +58,10 @@ async def change_encounter_rating(
     services: Services, actor: CasesActor, number: str, sequence: Sequence, opinion: ChangedRating
 ) -> Response:
     """Change the rating of an encounter, within a day after it was given. What you leave out is removed, except the
-    pictures."""
+    pictures. An anonymous rating cannot be read, so it keeps all that you leave out."""
     shown = await services.by(actor).call(cases.get_encounters, number)
-    changed = await services.by(actor).call(rating.change_rating, shown, sequence, opinion.model_dump())
+    given = opinion.model_dump(exclude_unset=True)
+    changed = await services.by(actor).call(rating.change_rating, shown, sequence, given)
     return JSONResponse(changed, headers=NO_STORE)
 
 

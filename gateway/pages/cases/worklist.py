@@ -165,8 +165,10 @@ async def _other_work(page: Page) -> dict[str, int] | None:
     `COUNTS_SECONDS`, however many officers look. If it does not respond, return None, and the page shows the cases
     and says that these numbers are unknown."""
     cache = page.state.work_counts
+    # a supervisor's count includes reviews
+    key = (page.actor.department, area_of(page.actor), page.actor.has_role("supervisor"))
     try:
-        return await cache.get((page.actor.department, area_of(page.actor)), lambda: page.call(rating.get_work_counts))
+        return await cache.get(key, lambda: page.call(rating.get_work_counts))
     except (ServiceUnavailable, InternalError):
         return None
 

@@ -1,9 +1,8 @@
 """Venues (called "places" in URLs and RPCs) where people are served without a case: officers print posters for them,
-and visitors rate their visit."""
+and auditors check their ratings."""
 
 from __future__ import annotations
 
-import secrets
 from contextlib import suppress
 from typing import Annotated, Any, Final
 
@@ -12,21 +11,12 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.venues import KINDS
 from gateway.http.lazy_routes import Router
-from gateway.pages.ratings.rating_form import (
-    RATER,
-    RATER_SECONDS,
-    RatingInput,
-    form_page,
-    origin_of,
-    thanks,
-    unavailable_page,
-)
 from gateway.rpc.methods import cases, rating
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from gateway.web.qr_codes import inline_svg
-from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound
+from onehall.contracts.errors import InvalidInput, NotFound
 
 router = Router()
 
@@ -168,49 +158,3 @@ async def check_burst(page: ThisPage) -> Response:
     except NotFound:
         return await _marks(page, error=page.translate("bursts.gone"))
     return RedirectResponse("/auditor/ratings", 303)
-
-
-@router.get("/rate/places/{place:code}")
-async def show_visit_form(page: ThisPage, place: str) -> Response:
-    try:
-        visited = await page.rpc.call(rating.get_place, place)
-    except NotFound:
-        return unavailable_page(page, "rating.place-gone", status=404)
-    return _form(page, visited, RatingInput())
-
-
-@router.post("/rate/places/{place:code}")
-async def rate_visit(page: ThisPage, place: str) -> Response:
-    typed, _ = await RatingInput.sent(page, None)
-    if typed.fault or typed.picture_fault:
-        return _form(page, await page.rpc.call(rating.get_place, place), typed)
-    origin, browser = origin_of(page), secrets.token_urlsafe(16)
-    # a browser without the cookie gets a new one with the response. It should have got one with the form
-    unknown = {"browser": browser, "is_new": True}
-    try:
-        given = await page.rpc.call(
-            rating.rate_visit, place, typed.to_payload(), origin if origin["browser"] else origin | unknown
-        )
-    except CaseAlreadyRated:
-        return unavailable_page(page, "rating.visit-used")
-    except NotFound:
-        return unavailable_page(page, "rating.place-gone", status=404)
-    response = thanks(page, given, next_step="rating.goes-to-department")
-    if origin["browser"] is None:
-        page.cookies.set(response, RATER, browser, RATER_SECONDS)
-    return response
-
-
-def _form(page: Page, visited: dict[str, Any], typed: RatingInput) -> Response:
-    return form_page(
-        page,
-        typed,
-        typed.fault if typed != RatingInput() else None,
-        title=visited["name"],
-        served=None,
-        reasons=visited["reasons"],
-        action=f"/rate/places/{visited['id']}",
-        back="",
-        hidden={},
-        may_be_anonymous=False,
-    )

@@ -14,6 +14,7 @@ from starlette.responses import Response
 
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.http.lazy_routes import Router
+from gateway.pages.ratings import recent_rating
 from gateway.pages.ratings.rating_form import (
     SCORES,
     RatingInput,
@@ -21,8 +22,10 @@ from gateway.pages.ratings.rating_form import (
     closing_in,
     form_page,
     origin_of,
+    thank_and_remember,
     thanks,
     unavailable_page,
+    unsaved_page,
 )
 from gateway.rpc.methods import cases, rating
 from gateway.web.case_number_input import CaseNumberQuery, read_number
@@ -100,14 +103,20 @@ async def _rate(
 ) -> Response:
     if not (encounter.isascii() and encounter.isdecimal()):
         return unavailable_page(page, "rating.unknown", status=404)
+    key = recent_rating.make_key(shown["number"], int(encounter), typed.to_payload())
     try:
         given = await page.rpc.call(rating.rate_encounter, shown, int(encounter), typed.to_payload(), origin_of(page))
     except CaseAlreadyRated:
-        return unavailable_page(page, "rating.used")
+        if recent := recent_rating.recall(page, key):
+            return thanks(page, recent)
+        if is_at_counter:
+            # the clerk may see the screen, so it does not show the comment again
+            return unavailable_page(page, "rating.used")
+        return unsaved_page(page, "rating.used", typed)
     if is_at_counter:
         # the same page after every score, because the clerk may see it
         return render_screen(page, code=given["code"], answer_page=answer_url(page))
-    return thanks(page, given)
+    return thank_and_remember(page, key, given)
 
 
 def render_screen(page: Page, **values: Any) -> Response:

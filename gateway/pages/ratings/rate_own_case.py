@@ -2,18 +2,32 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from dataclasses import replace
+from typing import Annotated, Any, Final
 
 from fastapi import Path, Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.pages.ratings.rating_form import RatingInput, closing_in, form_page, origin_of, thanks, unavailable_page
+from gateway.pages.ratings import recent_rating
+from gateway.pages.ratings.rating_form import (
+    RatingInput,
+    closing_in,
+    form_page,
+    origin_of,
+    thank_and_remember,
+    thanks,
+    unavailable_page,
+    unsaved_page,
+)
 from gateway.rpc.methods import cases, rating
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import CaseAlreadyRated, Fault, NotFound, NotPermitted, RatingStands
 
 router = Router(prefix="/cases/{number:code}")
+
+_OF_ANONYMOUS: Final = "_of_anonymous"
+"""The hidden field of a form that changes an anonymous rating."""
 
 Sequence = Annotated[int, Path(ge=1, le=2**31 - 1)]
 Score = Annotated[str, Query(max_length=1, description="the face that was pressed in a mail")]
@@ -75,45 +89,87 @@ async def _rate(page: Page, number: str, sequence: int | None) -> Response:
     found = _find(shown["encounters"], sequence)
     if found is None:
         return unavailable_page(page, "rating.not-closed", _back(page, number))
+    back = _back(page, number)
+    if _OF_ANONYMOUS in posted:
+        typed = replace(typed, is_anonymous=True)
     if typed.fault or typed.picture_fault:
-        listed = await page.call(rating.list_encounters, shown)
-        encounter = next(each for each in listed["items"] if each["sequence"] == found["sequence"])
-        return _form(page, shown, encounter, typed, typed.fault)
-    try:
-        if is_change:
-            given = await page.call(rating.change_rating, shown, found["sequence"], typed.to_payload())
-        else:
-            given = await page.call(
-                rating.rate_encounter, shown, found["sequence"], typed.to_payload(), origin_of(page)
-            )
-    except RatingStands:
-        return unavailable_page(page, "rating.stands", _back(page, number))
-    except CaseAlreadyRated:
-        # the form was sent twice: the first rating counts, and the page of the case shows it
-        return RedirectResponse(_back(page, number), 303)
+        return _form(page, shown, await _get_rated(page, shown, found), typed, typed.fault, is_second=not is_change)
+    payload = typed.to_payload()
     if is_change:
-        return RedirectResponse(f"{_back(page, number)}{'' if sequence else '#rating'}", 303)
+        if _OF_ANONYMOUS in posted:
+            payload = typed.to_anonymous_change()
+        try:
+            await page.call(rating.change_rating, shown, found["sequence"], payload)
+        except RatingStands:
+            return unsaved_page(page, "rating.stands", typed, back)
+        return RedirectResponse(f"{back}{'' if sequence else '#rating'}", 303)
+    key = recent_rating.make_key(number, found["sequence"], payload)
+    try:
+        given = await page.call(rating.rate_encounter, shown, found["sequence"], payload, origin_of(page))
+    except CaseAlreadyRated:
+        if recent := recent_rating.recall(page, key):
+            return thanks(page, recent, back)
+        return _respond_to_second(page, shown, await _get_rated(page, shown, found), typed)
     # respond to every rating in the same way. Otherwise logs and metrics would show by the status which ones are
     # anonymous
-    return thanks(page, given, _back(page, number))
+    return thank_and_remember(page, key, given, back)
+
+
+async def _get_rated(page: Page, shown: dict[str, Any], encounter: dict[str, Any]) -> dict[str, Any]:
+    """Return the encounter together with its rating."""
+    listed = await page.call(rating.list_encounters, shown)
+    return next(rated for rated in listed["items"] if rated["sequence"] == encounter["sequence"])
+
+
+def _respond_to_second(page: Page, shown: dict[str, Any], encounter: dict[str, Any], typed: RatingInput) -> Response:
+    """Respond to a rating of what is rated already, for example from another tab. If possible, offer it as a change."""
+    first = encounter["rating"]
+    if first and not typed.is_anonymous and RatingInput.of(first).has_same_words(typed):
+        # the form was sent twice, and the page of the case shows the rating
+        return RedirectResponse(_back(page, shown["number"]), 303)
+    return _form(page, shown, encounter, typed, is_second=True)
+
+
+def _can_replace(encounter: dict[str, Any], typed: RatingInput) -> bool:
+    """A change would put the name of the first rating under words that were meant to be anonymous."""
+    return encounter["may_change"] and not (typed.is_anonymous and encounter["rating"])
 
 
 def _form(
-    page: Page, shown: dict[str, Any], encounter: dict[str, Any], typed: RatingInput, field_error: Fault | None = None
+    page: Page,
+    shown: dict[str, Any],
+    encounter: dict[str, Any],
+    typed: RatingInput,
+    field_error: Fault | None = None,
+    *,
+    is_second: bool = False,
 ) -> Response:
+    """`is_second` says that `typed` was sent as a new rating, and so its author may not know of an earlier one."""
     back = _back(page, shown["number"])
+    is_second = is_second and encounter["is_rated"]
+    if is_second and not _can_replace(encounter, typed):
+        return unsaved_page(page, "rating.used", typed, back)
+    is_of_anonymous = encounter["is_rated"] and not encounter["rating"]
+    hidden = {}
+    if encounter["is_rated"]:
+        hidden["change"] = "1"
+    if is_of_anonymous:
+        hidden[_OF_ANONYMOUS] = "1"
     return form_page(
         page,
         typed,
         field_error,
+        conflict="rating.second" if is_second else "",
         title=shown["item_name"],
         served=encounter,
         reasons=encounter["reasons"],
         action=f"{back}/encounters/{encounter['sequence']}/rating",
         back=back,
-        hidden={"change": "1"} if encounter["is_rated"] else {},
+        hidden=hidden,
         may_be_anonymous=not encounter["is_rated"],
         answer_by=(encounter["rating"] or {}).get("answer_by"),
+        is_second=is_second,
+        is_of_anonymous=is_of_anonymous,
     )
 
 

@@ -14,7 +14,9 @@ from starlette.responses import Response
 from chassis.domain.responses.case_file import CaseFile
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.auth.sessions import CLERK
+from gateway.pages.ratings import recent_rating
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
+from gateway.pages.ratings.recent_rating import RecentRating
 from gateway.web.input_limits import MAX_COMMENT, MAX_WINDOW
 from gateway.web.page import Page, text_in
 from gateway.web.problems import describe_error
@@ -50,6 +52,8 @@ class RatingInput:
     picture_fault: str = ""
     has_no_pictures: bool = False
     """Whether the author wants to remove the pictures of their existing rating."""
+    has_no_earlier_words: bool = False
+    """Whether the author wants to remove the comment and the reasons of their anonymous rating."""
 
     @classmethod
     async def sent(cls, page: Page, actor: Actor | None) -> tuple[RatingInput, FormData]:
@@ -57,7 +61,9 @@ class RatingInput:
         needs no sign-in."""
         posted, found, error = await read_form(page, actor)
         typed = replace(cls.posted(posted), pictures=tuple(found), picture_fault=error)
-        return replace(typed, has_no_pictures="no-pictures" in posted), posted
+        return replace(
+            typed, has_no_pictures="no-pictures" in posted, has_no_earlier_words="no-words" in posted
+        ), posted
 
     @classmethod
     def posted(cls, posted: FormData) -> RatingInput:
@@ -108,6 +114,21 @@ class RatingInput:
             **({"pictures": list(self.pictures)} if self.pictures or self.has_no_pictures else {}),
         }
 
+    def has_same_words(self, other: RatingInput) -> bool:
+        own, theirs = self.to_payload(), other.to_payload()
+        is_same_text = all(own[name] == theirs[name] for name in ("score", "comment", "about", "window"))
+        return is_same_text and set(own["reasons"]) == set(theirs["reasons"])
+
+    def to_anonymous_change(self) -> dict[str, Any]:
+        """The form cannot show an anonymous rating, so the fields that were left alone are not sent, and stay."""
+        payload = self.to_payload()
+        if self.has_no_earlier_words:
+            return payload
+        for name, untouched in (("comment", None), ("reasons", []), ("about", ABOUT[0])):
+            if payload[name] == untouched:
+                del payload[name]
+        return payload
+
 
 def shown_of(file: CaseFile) -> dict[str, Any]:
     """Return the encounters of a case, taken from its data if the page has already read it (`cases.get_case_file`). The
@@ -127,9 +148,12 @@ def closing_in(encounters: list[dict[str, Any]]) -> dict[str, Any] | None:
     return next((encounter for encounter in encounters if encounter["event"] == CLOSING), None)
 
 
-def form_page(page: Page, typed: RatingInput, field_error: Fault | None = None, **values: Any) -> Response:
+def form_page(
+    page: Page, typed: RatingInput, field_error: Fault | None = None, conflict: str = "", **values: Any
+) -> Response:
     """Respond with the page of the rating form. `values` has its `title`, the possible `reasons`, and the form's URL
-    (`action`), its link `back` and its `hidden` fields."""
+    (`action`), its link `back` and its `hidden` fields. `conflict` is the key of a text that says why `typed` was not
+    saved."""
     message, at = typed.picture_fault, "pictures" if typed.picture_fault else ""
     if field_error is not None:
         at = _FIELD_OF_POINTER[field_error["pointer"]]
@@ -137,9 +161,14 @@ def form_page(page: Page, typed: RatingInput, field_error: Fault | None = None, 
             page.translate("rating.score-needed") if at == "score-5" else describe_error(field_error, page.translate)
         )
     reasons = values.pop("reasons")
+    status = 200
+    if message:
+        status = 422
+    elif conflict:
+        status = 409
     response = page.render(
         "ratings/rating.html",
-        status=422 if message else 200,
+        status=status,
         scores=SCORES,
         complaining=COMPLAINING,
         accepted=ACCEPTED,
@@ -151,10 +180,12 @@ def form_page(page: Page, typed: RatingInput, field_error: Fault | None = None, 
         praise=reasons["5"],
         fault=message,
         fault_at=at,
+        conflict=conflict,
         **values,
     )
     if page.channel is not KIOSK_CHANNEL and page.cookies.read(page.request, RATER) is None:
         page.cookies.set(response, RATER, secrets.token_urlsafe(16), RATER_SECONDS)
+    recent_rating.forget(page, response)
     return response
 
 
@@ -173,15 +204,40 @@ def _is_clerk(actor: Actor) -> bool:
     return actor.has_role("clerk")
 
 
-def thanks(page: Page, rating: Mapping[str, Any], back: str = "", next_step: str = "rating.passed-on") -> Response:
-    """Respond with the page that thanks for a rating. If the rating has a code, with which its author can read the
-    department's answer, this is the only time that it is shown. `next_step` is the key of the text that says who gets
-    a good rating."""
+def thanks(
+    page: Page, recent: RecentRating, back: str = "", next_step: str = "rating.passed-on", done_url: str = ""
+) -> Response:
+    """Respond with the page that thanks for a rating, with the code by which its author reads the department's answer.
+
+    `next_step` is the key of the text that says who gets a good rating. A post to `done_url` hides the code.
+    """
+    return page.render(
+        "ratings/rating_given.html",
+        headers={"Cache-Control": "no-store"},
+        back=back,
+        over="",
+        next_step=next_step,
+        done_url=done_url,
+        code=recent.code,
+        answer_by=recent.answer_by,
+        is_good=recent.is_good,
+        held=recent.held,
+        answer_page=answer_url(page),
+    )
+
+
+def thank_and_remember(page: Page, key: str, given: Mapping[str, Any], back: str = "") -> Response:
+    recent = RecentRating.from_response(key, given)
+    response = thanks(page, recent, back)
+    recent_rating.remember(page, response, recent)
+    return response
+
+
+def unsaved_page(page: Page, key: str, typed: RatingInput, back: str = "") -> Response:
+    """Respond with a page that says why a rating was not saved, and gives its comment back. `key` names the text."""
     headers = {"Cache-Control": "no-store"}
-    given = {"code": rating.get("code"), "answer_by": rating.get("answer_by"), "is_good": rating.get("score", 0) > 3}
-    given["held"] = rating.get("held")
-    given["answer_page"] = answer_url(page)
-    return page.render("ratings/rating_given.html", headers=headers, back=back, over="", next_step=next_step, **given)
+    title = page.translate(key)
+    return page.render("ratings/rating_unsaved.html", 409, headers, title=title, comment=typed.comment, back=back)
 
 
 def answer_url(page: Page) -> str:

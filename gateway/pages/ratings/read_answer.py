@@ -30,12 +30,13 @@ async def show_answer(page: ThisPage) -> Response:
     code = text_in(posted, "code")[:LONGEST_COPY]
     reply = text_in(posted, "reply")[:_MAX_REPLY]
     try:
-        if reply:
-            given = await page.rpc.call(rating.reply_to_answer, code, reply)
-        else:
-            given = await page.rpc.call(rating.get_rating_by_code, code)
+        given = await page.rpc.call(rating.get_rating_by_code, code)
     except NotFound:
         return _code_form(page, 404, page.translate("rating.code-unknown"))
+    # a reload sends the reply again, and it must not count for an answer that its author has not read
+    has_read_all = text_in(posted, "_answers") in ("", str(len(given["answers"])))
+    if reply in given["actions"] and has_read_all:
+        given = await page.rpc.call(rating.reply_to_answer, code, reply)
     store = page.state.files.store
     pictures = [await data_url(store, each) for each in given.get("pictures", ())]
     return page.render("ratings/rating_answer.html", rating=given, pictures=pictures, fault="", posted={"code": code})

@@ -156,6 +156,7 @@ from onehall.contracts.events.rectifications import (
     RectificationReturned,
     RectificationSettled,
     RectificationVerified,
+    RectificationWaiting,
 )
 from onehall.contracts.events.reminders import (
     AnswerDue,
@@ -285,6 +286,7 @@ EVENTS: tuple[type[Event], ...] = (
     MessageEscalated,
     RectificationOpened,
     RectificationVerified,
+    RectificationWaiting,
     RectificationAnswered,
     RectificationSettled,
     RectificationAppealed,
@@ -495,6 +497,7 @@ __all__ = [
     "RectificationReturned",
     "RectificationSettled",
     "RectificationVerified",
+    "RectificationWaiting",
     "ReminderEvent",
     "ResultIssued",
     "ResultWaiting",

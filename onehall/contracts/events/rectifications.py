@@ -8,9 +8,15 @@ questions to the author of such a rating go to everybody whom the department had
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Final
 
 from onehall.contracts.events.base import Event
 from onehall.contracts.events.cases import CaseEvent
+
+TO_CONFIRM: Final = "to-confirm"
+TO_VERIFY: Final = "to-verify"
+TO_REVIEW: Final = "to-review"
+TO_CONTINUE: Final = "to-continue"
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,6 +99,31 @@ class RectificationClosed(RectificationEvent):
     type = "rectification.closed"
 
     outcome: str
+
+
+@dataclass(frozen=True, slots=True)
+class RectificationWaiting(Event):
+    """It is the turn of `department` to work on a bad rating, and its staff are notified.
+
+    `task` is `to-confirm`, `to-verify`, `to-review` or `to-continue`. If the event follows what an anonymous author has
+    done, it names neither `rectification` nor `item`, and may stand for several ratings.
+    """
+
+    type = "rectification.waiting"
+    source = "rating"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    task: str
+    department: str
+    region: str
+    rectification: str = "-"
+    item: str = "-"
+
+    @property
+    def subject(self) -> str:
+        return self.notice
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,12 +16,14 @@ from onehall.contracts.events import (
     MessageDissatisfied,
     MessageEscalated,
     RectificationEscalated,
+    RectificationWaiting,
     StaffAdded,
     WebhookFailed,
     WorkCopiesRemain,
     WorkNotice,
     WorkPaymentUnconfirmed,
 )
+from onehall.contracts.events.rectifications import TO_REVIEW
 from services.notify import metrics
 from services.notify import store as messages
 from services.notify.city import current_successors
@@ -30,6 +32,7 @@ from services.notify.escalations import digests, store
 from services.notify.escalations.digests import Mornings
 from services.notify.escalations.store import Escalation
 from services.notify.gateway_api_client import ApiUnavailable
+from services.notify.handlers.events import read_text, require_event
 from services.notify.kinds.definition import Audience
 from services.notify.kinds.table import OF_NOBODY, UNSTAFFED, kind_of
 from services.notify.kinds.topics import WORK_DIGEST
@@ -104,6 +107,16 @@ def save_of_rating(session: Session, envelope: Envelope) -> None:
         item = PLACE_PREFIX + event.place
     about = (envelope.id, "", item, event.handler, event.role, envelope.time, event.region)
     store.add(session, Escalation(*about, told=envelope.type))
+
+
+def save_of_waiting_rating(session: Session, envelope: Envelope) -> None:
+    """Save a message to staff: it is their turn to work on a bad rating. Only supervisors can review."""
+    event = require_event(envelope, RectificationWaiting)
+    role = SUPERVISOR if event.task == TO_REVIEW else OFFICER
+    rectification = read_text(event.rectification) or ""
+    item = read_text(event.item) or ""
+    about = (envelope.id, rectification, item, event.department, role, envelope.time, event.region)
+    store.add(session, Escalation(*about, told=f"rectification.{event.task}"))
 
 
 def save_of_webhook(session: Session, envelope: Envelope) -> None:

@@ -30,6 +30,7 @@ class Reference(Enum):
 
     CASE = "a case or a joint case"
     MESSAGE = "a person's message to a department"
+    RECTIFICATION = "the work after a bad rating, unless that must stay hidden"
     COUNT = "how many cases were assigned at once"
     SUCCESSOR = "the service item that replaces a withdrawn one, if there is one"
     BLANK = "a paper form by its SHA-256, unless the service item itself is reviewed"

@@ -159,6 +159,10 @@ short-subjects:
   message.escalated: Overdue message
   message.escalated-further: Overdue message
   message.escalated-unattended: Overdue message
+  rectification.to-confirm: Possible complaint
+  rectification.to-verify: New bad rating
+  rectification.to-review: Rating to review
+  rectification.to-continue: Bad rating returned
   rectification.escalated: Overdue bad rating
   rectification.escalated-further: Overdue bad rating
   rectification.escalated-unattended: Overdue bad rating
@@ -1168,6 +1172,36 @@ events:
       Another department has reviewed what was done about your rating of "{{ item }}" ({{ number }}), and has closed the matter.
 
       You can read its reason on the page "What happens after your rating". You do not need to do anything.
+
+  # to the officers of the rated department. If the rating is anonymous, there is no item
+  rectification.to-confirm:
+    subject: "Possible complaint, please check{% if item %}: {{ item }}{% endif %}"
+    body: |
+      A new rating{% if item %} of "{{ item }}"{% endif %} has no bad score, but its text may be a complaint.
+
+      Please read it today, and say whether it is a complaint. You find all ratings that wait for you under "Bad ratings".
+
+  rectification.to-verify:
+    subject: "New bad rating, please check{% if item %}: {{ item }}{% endif %}"
+    body: |
+      Your department has received a bad rating{% if item %} of "{{ item }}"{% endif %}. The time limit for checking it has begun.
+
+      Please find out today what happened, and then answer the citizen. You find all ratings that wait for you under "Bad ratings".
+
+  # to the supervisors of the reviewing department
+  rectification.to-review:
+    subject: "Please review a bad rating of another department"
+    body: |
+      A department has appealed against a bad rating, or the citizen is not satisfied with what it has done. The time limit for your review has begun.
+
+      Please read both sides, and decide. You find all ratings that wait for you under "Bad ratings".
+
+  rectification.to-continue:
+    subject: "Bad rating returned, please continue{% if item %}: {{ item }}{% endif %}"
+    body: |
+      A bad rating{% if item %} of "{{ item }}"{% endif %} is back with your department, and a new time limit has begun.
+
+      Please read why, and continue your work on it. You find all ratings that wait for you under "Bad ratings".
 
   # to a supervisor of the department whose turn it is
   rectification.escalated:

@@ -1039,6 +1039,36 @@ events:
 
       理由见“您的评价处理情况”页面。您不用做什么。
 
+  # to the officers of the rated department. If the rating is anonymous, there is no item
+  rectification.to-confirm:
+    subject: "评价疑似投诉，请确认{% if item %}：{{ item }}{% endif %}"
+    body: |
+      贵部门收到新的评价{% if item %}（“{{ item }}”）{% endif %}，分数不是差评，但文字可能是投诉。
+
+      请今天阅读，并确认是否按投诉处理。待处理的评价都在“差评整改”页面。
+
+  rectification.to-verify:
+    subject: "收到新的差评，请核实{% if item %}：{{ item }}{% endif %}"
+    body: |
+      贵部门收到新的差评{% if item %}（“{{ item }}”）{% endif %}，核实期限已经开始计算。
+
+      请今天核实情况，然后答复评价人。待处理的评价都在“差评整改”页面。
+
+  # to the supervisors of the reviewing department
+  rectification.to-review:
+    subject: "其他部门的差评等待您复核"
+    body: |
+      有部门对差评提出申诉，或者评价人对整改不满意。复核期限已经开始计算。
+
+      请阅读双方的意见，并作出决定。待处理的评价都在“差评整改”页面。
+
+  rectification.to-continue:
+    subject: "差评已退回，请继续处理{% if item %}：{{ item }}{% endif %}"
+    body: |
+      有差评{% if item %}（“{{ item }}”）{% endif %}退回贵部门，新的期限已经开始计算。
+
+      请查看退回的原因，并继续处理。待处理的评价都在“差评整改”页面。
+
   # to a supervisor of the department whose turn it is
   rectification.escalated:
     subject: "差评整改超期，请督办{% if item %}：{{ item }}{% endif %}"

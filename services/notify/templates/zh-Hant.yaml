@@ -1039,6 +1039,36 @@ events:
 
       理由見「您的評價處理情況」頁面。您不用做甚麼。
 
+  # to the officers of the rated department. If the rating is anonymous, there is no item
+  rectification.to-confirm:
+    subject: "評價疑似投訴，請確認{% if item %}：{{ item }}{% endif %}"
+    body: |
+      貴部門收到新的評價{% if item %}（「{{ item }}」）{% endif %}，分數不是差評，但文字可能是投訴。
+
+      請今天閱讀，並確認是否按投訴處理。待處理的評價都在「差評整改」頁面。
+
+  rectification.to-verify:
+    subject: "收到新的差評，請核實{% if item %}：{{ item }}{% endif %}"
+    body: |
+      貴部門收到新的差評{% if item %}（「{{ item }}」）{% endif %}，核實期限已經開始計算。
+
+      請今天核實情況，然後答覆評價人。待處理的評價都在「差評整改」頁面。
+
+  # to the supervisors of the reviewing department
+  rectification.to-review:
+    subject: "其他部門的差評等待您覆核"
+    body: |
+      有部門對差評提出申訴，或者評價人對整改不滿意。覆核期限已經開始計算。
+
+      請閱讀雙方的意見，並作出決定。待處理的評價都在「差評整改」頁面。
+
+  rectification.to-continue:
+    subject: "差評已退回，請繼續處理{% if item %}：{{ item }}{% endif %}"
+    body: |
+      有差評{% if item %}（「{{ item }}」）{% endif %}退回貴部門，新的期限已經開始計算。
+
+      請查看退回的原因，並繼續處理。待處理的評價都在「差評整改」頁面。
+
   # to a supervisor of the department whose turn it is
   rectification.escalated:
     subject: "差評整改逾期，請督辦{% if item %}：{{ item }}{% endif %}"

@@ -18,6 +18,7 @@ from services.rating.encounters.coercion_flags import Origin, find_pressure, fin
 from services.rating.encounters.domain import CHANGEABLE, Encounter
 from services.rating.encounters.pending_anonymous_ratings import PendingRating
 from services.rating.encounters.rating_content import RatingContent, require_content
+from services.rating.encounters.score_reasons import reasons_for
 from services.rating.encounters.views import anonymous_view
 from services.rating.pictures import commands as pictures
 from services.rating.transaction import Transaction
@@ -40,12 +41,13 @@ def rate_anonymously(
     rating = AnonymousRating(
         anonymous_store.new_id(), content, case.responsible, encounter.region, month, case.item, encounter.hall
     )
-    return save(tx, rating, origin, pictures, encounter=encounter.rating, rater=rater)
+    return save(tx, rating, readable_codes.new(), origin, pictures, encounter=encounter.rating, rater=rater)
 
 
 def save(
     tx: Transaction,
     rating: AnonymousRating,
+    code: str,
     origin: Origin,
     sent: tuple[str, ...],
     *,
@@ -54,7 +56,7 @@ def save(
 ) -> dict[str, Any]:
     """Save an anonymous rating of a service encounter or of a venue. Return it with the code by which its author finds
     the department's answer. This code cannot be read again later."""
-    code, opinion = readable_codes.new(), opinion_of(rating, tx.actor.channel)
+    opinion = opinion_of(rating, tx.actor.channel)
     found = find_pressure(tx, opinion, origin)
     burst = burst_detection.kind_in(each.kind for each in found)
     # an auditor reviews the whole burst, so its ratings need no marks of their own
@@ -69,19 +71,34 @@ def save(
 
 
 def change_anonymous(tx: Transaction, encounter: Encounter, given: Mapping[str, Any], rater: str) -> dict[str, Any]:
+    """Change an anonymous rating. Nobody can read it from the account, so what `given` leaves out stays, and is not
+    returned."""
     known = pending_anonymous_ratings.lock_of_rater(tx, encounter.rating, rater)
     if known is None:
         number = encounter.case.number
         raise RatingStands(number) if _is_rated(tx, encounter) else NotFound("rating", number)
     content = require_content(given, encounter.contact, is_anonymous=True)
     kept, sent = pictures.of_change(tx, known.rating.id, given.get("pictures"))
-    changed = replace(known.rating, said=content)
+    changed = replace(known.rating, said=_keep_omitted(known.rating.said, content, given, encounter.contact))
     if changed != known.rating or kept != sent:
         found = (*known.pressure, *find_raised(content.score, known.rating.said.score))
         pending_anonymous_ratings.change(tx, replace(known, rating=changed, pressure=found))
         opinion = opinion_of(changed, known.channel)
         pictures.keep(tx, replace(opinion, pictures=kept), replace(opinion, pictures=sent), None)
-    return anonymous_view(changed)
+    return anonymous_view(replace(changed, said=content))
+
+
+def _keep_omitted(
+    earlier: RatingContent, content: RatingContent, given: Mapping[str, Any], contact: str
+) -> RatingContent:
+    if "comment" not in given:
+        content = replace(content, comment=earlier.comment)
+    if "about" not in given:
+        content = replace(content, about=earlier.about)
+    if "reasons" not in given:
+        fitting = tuple(reason for reason in reasons_for(contact, content.score) if reason in earlier.reasons)
+        content = replace(content, reasons=fitting)
+    return content
 
 
 def _is_rated(tx: Transaction, encounter: Encounter) -> bool:

@@ -52,6 +52,8 @@ def reply(tx: Transaction, code: str, action: str) -> dict[str, Any]:
 def _describe_follow_up(tx: Transaction, rating: str) -> dict[str, Any]:
     followed = queries.get_for_rater(tx, rating) or {"history": [], "actions": [], "answer_by": None}
     return {
+        "status": followed.get("status"),
+        "outcome": followed.get("outcome"),
         "answers": [entry["text"] for entry in followed["history"] if entry["text"] and entry["role"] != "citizen"],
         "actions": followed["actions"],
         "answer_by": followed["answer_by"],

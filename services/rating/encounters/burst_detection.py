@@ -2,8 +2,9 @@
 only after an auditor has reviewed them.
 
 A venue has no cases, so nobody knows who was there, and everybody who has the URL on its poster can rate it. A browser
-gets a cookie with the form, and rates once a day. So the rate limits count what visitors do not do:
+gets a cookie with the form. So the rate limits count what visitors seldom do:
 
+- `OF_DEVICE`: ratings from one browser. The residents of a home may share it, or one person may rate for all of them.
 - `WITHOUT_COOKIE`: ratings from browsers that have not kept this cookie.
 - `OF_IP_ADDRESS`: ratings from one IP address. A hall may have one IP address for all its visitors. So a queue of a
   hundred people who leave at the same time is no burst.
@@ -33,7 +34,8 @@ from services.rating.transaction import Transaction
 
 WITHOUT_COOKIE: Final = Rule("burst-without-cookie", 10, timedelta(hours=2))
 OF_IP_ADDRESS: Final = Rule("burst-of-address", 100, timedelta(minutes=10))
-KINDS: Final = (WITHOUT_COOKIE.name, OF_IP_ADDRESS.name)
+OF_DEVICE: Final = Rule("burst-of-device", 3, timedelta(hours=8))
+KINDS: Final = (WITHOUT_COOKIE.name, OF_IP_ADDRESS.name, OF_DEVICE.name)
 
 WAITING, REFUSED = "waiting", "refused"
 """The states that the author sees for a rating that does not count yet, or never will."""

@@ -33,11 +33,13 @@ OF_BROWSER: Final = Rule("burst-of-browser", 5, timedelta(minutes=30))
 @dataclass(frozen=True, slots=True)
 class Origin:
     """The device from which a rating was sent. `browser` is a random name from its cookie, or None for a device that
-    many people share. `is_new` says that the browser has sent no cookie, although it gets one with the form."""
+    many people share. `is_new` says that the browser has sent no cookie, although it gets one with the form. `form` is
+    the random id of a venue's form (`repeated_forms`)."""
 
     browser: str | None = None
     is_clerks: bool = False
     is_new: bool = False
+    form: str | None = None
 
 
 class Pressure(NamedTuple):
@@ -123,6 +125,8 @@ def _buckets(tx: Transaction, opinion: Opinion, origin: Origin) -> Iterator[Buck
         yield Bucket(OF_WINDOW, _hash(repr(where)))
     if origin.browser:
         yield Bucket(OF_BROWSER, _hash(origin.browser))
+    if opinion.place and origin.browser:
+        yield Bucket(burst_detection.OF_DEVICE, _hash(f"{opinion.place} {origin.browser}"))
     if opinion.place and origin.is_new:
         yield Bucket(burst_detection.WITHOUT_COOKIE, _hash(opinion.place))
     if opinion.place and (ip := request_context.client_ip.get()):

@@ -10,12 +10,10 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
 from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.db import cooldown_keys
 from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.region_filter import township_or_area
 from chassis.domain.responses.venues import (
@@ -31,10 +29,10 @@ from chassis.domain.responses.venues import (
 from chassis.util import readable_codes
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import typed
-from onehall.contracts.errors import CaseAlreadyRated, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.regions import is_competent, is_of_other_township
 from services.rating import domain
-from services.rating.encounters import anonymous_store
+from services.rating.encounters import anonymous_store, repeated_forms
 from services.rating.encounters.anonymous_commands import save
 from services.rating.encounters.coercion_flags import Origin
 from services.rating.encounters.rating_content import require_content
@@ -48,7 +46,6 @@ from services.rating.transaction import Transaction
 LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
 MAX_CODE: Final = 64
 
-_DAY: Final = timedelta(days=1)
 _IS_OWN: Final = (
     f"{in_department(item='NULL')} AND {in_township('NULL')}"
     " AND coalesce(hall, '') <> ALL (CAST(:neighbours_halls AS text[]))"
@@ -225,16 +222,15 @@ def get_place(tx: Transaction, place: str) -> dict[str, Any]:
 
 
 def rate_visit(tx: Transaction, place: str, given: Mapping[str, Any], origin: Origin) -> dict[str, Any]:
-    """Save the rating of today's visit to a venue, once for each browser. It is always anonymous, because visitors are
-    not signed in."""
+    """Save the rating of today's visit to a venue. It is always anonymous, because visitors are not signed in."""
     visited = _require_venue(tx, place)
     if not origin.browser:
         raise InvalidInput([Fault(pointer="/browser", rule="required", value=None)])
     content = require_content(given, VISIT, is_anonymous=True)
     pictures = require_pictures(given.get("pictures"))
-    key = cooldown_keys.key_of("visit", visited.id, origin.browser, tx.today.isoformat())
-    if not cooldown_keys.claim(tx.session, [key], _DAY, tx.now):
-        raise CaseAlreadyRated(visited.id)
+    code = repeated_forms.make_code(tx, visited.id, origin.form, content)
+    if first := repeated_forms.find_first(tx, visited.id, code):
+        return first
     rating = anonymous_store.AnonymousRating(
         id=anonymous_store.new_id(),
         said=content,
@@ -244,7 +240,7 @@ def rate_visit(tx: Transaction, place: str, given: Mapping[str, Any], origin: Or
         hall=visited.hall,
         place=visited.id,
     )
-    return save(tx, rating, origin, pictures)
+    return save(tx, rating, code, origin, pictures)
 
 
 def _require_venue(tx: Transaction, venue_id: object) -> Venue:

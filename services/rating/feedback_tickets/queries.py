@@ -43,15 +43,16 @@ def list_work(
     citizens' messages, or rectifications after bad ratings.
 
     `shown` is one of `FILTERS`. `to-review` lists the work of other departments that this department reviews. Only
-    supervisors get it, because nobody else may open it. `view` is a function that returns what the list shows of each
-    ticket. The default is `ticket_view`.
+    supervisors get it, because nobody else may open it, and their `all` includes it. `view` is a function that returns
+    what the list shows of each ticket. The default is `ticket_view`.
     """
     competence = require_department(tx.actor)
     if shown is not None and shown not in FILTERS:
         raise InvalidInput([Fault(pointer="/show", rule="enum", value=list(FILTERS))])
     size, after = require_limit(limit), _parse_cursor_key(decode(cursor, _is_cursor_key))
     handler = tx.actor.subject if shown == MINE else None
-    work = store.Work(kind, competence, township_or_area(tx.actor), handler, tx.actor.represents)
+    includes_reviews = kind == RECTIFICATION and tx.actor.has_role(SUPERVISOR)
+    work = store.Work(kind, competence, township_or_area(tx.actor), handler, tx.actor.represents, includes_reviews)
     if shown != TO_REVIEW:
         found = store.list_open(tx.session, work, after, size + 1)
     else:
@@ -64,7 +65,11 @@ def count_work(tx: Transaction) -> dict[str, int]:
     and rectifications after bad ratings."""
     competence = require_department(tx.actor)
     kinds = (MESSAGE, RECTIFICATION)
-    return store.count_open(tx.session, kinds, competence, township_or_area(tx.actor), tx.actor.represents, MAX_COUNTED)
+    area = township_or_area(tx.actor)
+    includes_reviews = tx.actor.has_role(SUPERVISOR)
+    return store.count_open(
+        tx.session, kinds, competence, area, tx.actor.represents, MAX_COUNTED, includes_reviews=includes_reviews
+    )
 
 
 def require_department(actor: Actor) -> Competence:

@@ -44,7 +44,7 @@ class Work:
 
     These are the department, the area (`region_filter.township_or_area`), and the officer to whom the work is assigned
     (`handler`), if only theirs is requested. `represents` are the accounts with which the reader has a conflict of
-    interest.
+    interest. `includes_reviews` adds the work of other departments that this one has to review.
     """
 
     kind: str
@@ -52,6 +52,7 @@ class Work:
     area: str | None = None
     handler: str | None = None
     represents: tuple[str, ...] = ()
+    includes_reviews: bool = False
 
 
 # as in `domain.parties_of`, an anonymous ticket causes no conflict
@@ -74,8 +75,10 @@ def select_of_department(condition: str) -> str:
     return f"SELECT {_LISTED} FROM matters WHERE {competent} AND {condition}"  # noqa: S608 - the names are our own
 
 
-_OPEN = text(_open_of(in_department()))
-_TO_REVIEW = text(_open_of(in_department("reviewer", item="NULL")))
+_IS_TO_REVIEW: Final = in_department("reviewer", item="NULL")
+_IS_OWN_WORK: Final = f"({in_department()} OR :includes_reviews AND {_IS_TO_REVIEW})"
+_OPEN = text(_open_of(_IS_OWN_WORK))
+_TO_REVIEW = text(_open_of(_IS_TO_REVIEW))
 _UNDER_REVIEW = text(
     f"SELECT {_LISTED} FROM matters WHERE kind = :kind AND closed_at IS NULL AND reviewer IS NOT NULL ORDER BY id"  # noqa: S608
 )
@@ -88,7 +91,7 @@ _COUNT_OPEN = text(
     f"""
     SELECT kind, (
         SELECT count(*) FROM (
-            SELECT FROM matters WHERE matters.kind = kinds.kind AND {in_department()} AND closed_at IS NULL
+            SELECT FROM matters WHERE matters.kind = kinds.kind AND {_IS_OWN_WORK} AND closed_at IS NULL
                 AND {in_township()} AND {_HAS_NO_CONFLICT} LIMIT :most
         ) AS found
     ) AS count FROM unnest(CAST(:kinds AS text[])) AS kinds (kind)
@@ -154,11 +157,14 @@ def count_open(
     area: str | None,
     represents: Sequence[str],
     max_count: int,
+    *,
+    includes_reviews: bool,
 ) -> dict[str, int]:
     """Return how much open work a department has, by kind: citizens' messages, and rectifications after bad ratings.
     Counting stops at `max_count`."""
     values = competence.values() | {"kinds": list(kinds), "area": area, "most": max_count}
     values["represents"] = list(represents)
+    values["includes_reviews"] = includes_reviews
     return {kind: int(count) for kind, count in session.execute(_COUNT_OPEN, values)}
 
 

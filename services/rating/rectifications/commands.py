@@ -23,7 +23,7 @@ from services.rating.feedback_tickets.domain import (
     require_text,
 )
 from services.rating.feedback_tickets.staff_departure import require_at_work
-from services.rating.rectifications import counters, domain, events, store
+from services.rating.rectifications import counters, domain, events, staff_notices, store
 from services.rating.rectifications.domain import OUTCOMES, SILENCE
 from services.rating.transaction import Transaction
 
@@ -47,7 +47,7 @@ def answer_again(tx: Transaction, opinion: str, action: str, note: str | None = 
 
     The caller must have checked that this is the author, for example by the code of the rating.
     """
-    found = store.find_of_opinion(tx.session, opinion, is_open=True)
+    found = store.find_of_opinion(tx.session, opinion)
     ticket = tickets.lock(tx, RECTIFICATION, found) if found else None
     if ticket is None or not domain.is_begun(ticket):
         raise NotFound("rating", opinion)
@@ -102,6 +102,7 @@ def take(tx: Transaction, ticket: Ticket, name: str, step: Step, text: str | Non
     changes["counted_fix"] = counters.judge_fix(tx, ticket, name, step)
     after = tickets.take(tx, ticket, name, step, role=tx.actor.role, text=text, **changes)
     events.emit(tx, after, name)
+    staff_notices.notify(tx, after, name)
     counters.count(tx, ticket, after, name)
     return after
 

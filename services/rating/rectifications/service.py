@@ -9,7 +9,7 @@ from chassis.db.job_scheduler import Due
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
 from services.rating.base import RatingBase, rpc_in_transaction
-from services.rating.rectifications import anonymous_follow_up, commands, queries, review_reassignment
+from services.rating.rectifications import anonymous_follow_up, commands, queries, review_reassignment, staff_notices
 
 
 class RectificationEntrypoints(RatingBase):
@@ -36,6 +36,10 @@ class RectificationEntrypoints(RatingBase):
     @on_due(anonymous_follow_up.ASK)
     def on_raters_asked(self, session: Session, due: Due) -> None:
         anonymous_follow_up.emit(self.within(session), due)
+
+    @on_due(staff_notices.OF_ANONYMOUS)
+    def on_anonymous_ratings_waiting(self, session: Session, due: Due) -> None:
+        staff_notices.notify_of_anonymous(self.within(session), due)
 
     @timer(interval=60)
     def reassign_reviews(self) -> None:

@@ -9,7 +9,7 @@ from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets.domain import RECTIFICATION, Step, Ticket
 from services.rating.pictures import commands as pictures
 from services.rating.rating_record import GOOD, Opinion
-from services.rating.rectifications import counters, domain, events, store
+from services.rating.rectifications import counters, domain, events, staff_notices, store
 from services.rating.rectifications.commands import take
 from services.rating.rectifications.domain import BEGIN, DISMISSED, LOWER, MARK, MARKED, RAISE, RAISED, UNVERIFIED
 from services.rating.rectifications.store import Rated
@@ -92,6 +92,7 @@ def _begin(tx: Transaction, opinion: Opinion, first: Step) -> Ticket:
         store.date_entries(tx.session, begun.id, at)
     store.add(tx.session, Rated(begun.id, opinion.id, opinion.score, opinion.month, opinion.reasons))
     events.emit(tx, begun, "begin", score=opinion.score if opinion.id == opinion.number else 0)
+    staff_notices.notify(tx, begun, "begin")
     if domain.is_begun(begun):
         counters.count(tx, begun, begun, "begin")
     return begun

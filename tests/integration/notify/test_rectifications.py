@@ -17,6 +17,7 @@ from onehall.contracts.events import (
     RectificationClosed,
     RectificationEscalated,
     RectificationSettled,
+    RectificationWaiting,
 )
 from services.notify import queries
 from services.notify.contact_and_case_client import Directory
@@ -72,6 +73,30 @@ def test_notification_of_a_rating_without_a_case_names_no_item(notify_database, 
     assert {each["event"] for each in messages} == {"rater.answered", "rater.asked"}
     assert {(each["number"], each["item"]) for each in messages} == {(None, None)}
     assert all("code" in each["body"]["en"] for each in messages)
+
+
+@pytest.mark.parametrize(
+    ("task", "role"),
+    [("to-confirm", "officer"), ("to-verify", "officer"), ("to-continue", "officer"), ("to-review", "supervisor")],
+)
+@pytest.mark.parametrize(
+    ("rectification", "page"), [("r-1", "/work/rectifications/r-1"), ("-", "/work/rectifications")]
+)
+def test_staff_whose_turn_it_is_get_a_link_to_the_bad_rating(
+    notify_database, rater, inbox, task, role, rectification, page
+):
+    with notify_database.transaction() as session:
+        session.execute(text("DELETE FROM escalations"))
+    waiting = RectificationWaiting("n", task, "parks", "511602", rectification)
+    handle(notify_database, waiting, escalations.save_of_waiting_rating)
+
+    def staff_of(*workplace):
+        return [rater] if workplace == (role, "parks", "511602") else []
+
+    escalations.notify_due(notify_database, staff_of, Mornings(WEEKDAYS_EVERYWHERE, "Asia/Shanghai"))
+    (message,) = inbox(rater)
+    assert (message["event"], message["page"], message["number"]) == (f"rectification.{task}", page, None)
+    assert "None" not in message["subject"]["en"] + message["body"]["en"]
 
 
 def test_overdue_rectification_names_its_place(notify_database, rater):

@@ -15,6 +15,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted, RatingStands
 from services.rating import queries
+from services.rating.encounters import author_access
 from services.rating.encounters import commands as encounter_commands
 from services.rating.rectifications.queries import get_rectification
 from tests.support.rating.encounters import HALL, MORNING, Case
@@ -179,6 +180,22 @@ def test_only_the_applicant_rates_and_changes(case):
             case.change(SUBMITTED, 5, actor)
     with pytest.raises(NotPermitted):
         case.change(SUBMITTED, 5, ANONYMOUS, is_by_code=True)
+
+
+def test_a_changed_anonymous_rating_keeps_what_is_left_out_and_does_not_show_it(case):
+    code = case.rate(SUBMITTED, 1, is_anonymous=True, comment="Rude.", reasons=["long-wait"], about="hall")["code"]
+
+    def read():
+        with case.database.transaction() as session:
+            rating = author_access.get_rating_by_code(rating_transaction(session, ANONYMOUS), code)
+        return rating["score"], rating["comment"], rating["reasons"], rating["about"]
+
+    assert case.change(SUBMITTED, 2)["comment"] is None
+    assert read() == (2, "Rude.", ["long-wait"], "hall")
+    case.change(SUBMITTED, 5)
+    assert read() == (5, "Rude.", [], "hall")
+    case.change(SUBMITTED, 5, comment=None)
+    assert read() == (5, None, [], "hall")
 
 
 def test_the_code_of_the_case_rates_without_an_account(case, opinions):

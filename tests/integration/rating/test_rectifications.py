@@ -15,8 +15,9 @@ from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 from onehall.contracts.successors import Successors
 from services.rating.feedback_tickets import store as tickets
+from services.rating.feedback_tickets.queries import count_work
 from services.rating.rectifications import commands, queries, review_reassignment
-from tests.support.rating.rectifications import Office, staff
+from tests.support.rating.rectifications import DAY, Office, staff
 
 ANONYMOUS = {"number": None, "rater": None, "is_anonymous": True, "hall": "civic-centre"}
 
@@ -40,6 +41,44 @@ def test_a_bad_rating_is_verified_answered_and_put_right_and_the_citizen_ends_it
     assert [event.type.split(".")[1] for event in events] == ["opened", "verified", "answered", "settled", "closed"]
     assert [event.sequence for event in events] == [1, 2, 3, 4, 5]
     assert [event.actor for event in events] == ["citizen", "officer", "officer", "officer", "citizen"]
+
+
+def test_a_department_is_notified_whenever_it_becomes_its_turn(office):
+    opened = office.rate(office.opinion())
+    (notice,) = office.notices(office.rated)
+    assert (notice.task, notice.rectification, notice.item) == ("to-verify", opened, "elderly-card")
+    office.go(opened, "verify", "appeal", "refuse", "answer", "settle", "dissatisfied", "return")
+    office.go(office.rate(office.opinion(4, comment="这里的人态度差")), "confirm")
+    tasks = [notice.task for notice in office.notices(office.rated)]
+    assert tasks == ["to-verify", "to-continue", "to-continue", "to-confirm"]
+    assert [notice.task for notice in office.notices(office.reviewing)] == ["to-review", "to-review"]
+
+
+def test_notices_do_not_show_when_an_anonymous_author_has_acted(office):
+    rating = office.opinion(**ANONYMOUS)
+    opened = office.rate(rating)
+    office.rate(office.opinion(**ANONYMOUS))
+    office.send_due_notices()
+    (notice,) = office.notices(office.rated)
+    assert (notice.task, notice.rectification, notice.item) == ("to-verify", "-", "-")
+
+    office.go(opened, "verify", "answer", "settle")
+    office.within(Actor("", "kiosk", "kiosk"), lambda tx: commands.answer_again(tx, rating.id, "dissatisfied"))
+    office.send_due_notices()
+    assert office.notices(office.reviewing) == []
+    office.now += DAY
+    office.send_due_notices()
+    (notice,) = office.notices(office.reviewing)
+    assert (notice.task, notice.rectification) == ("to-review", "-")
+
+
+def test_all_work_of_a_supervisor_includes_what_they_have_to_review(office):
+    disputed = office.rate(office.opinion())
+    office.go(disputed, "verify", "answer", "settle", "dissatisfied")
+    for actor, expected in ((office.reviewer, [disputed]), (staff(office.reviewing), [])):
+        listed = office.within(actor, lambda tx: queries.list_rectifications(tx, "all", None, None))
+        assert [row["id"] for row in listed["items"]] == expected
+        assert office.within(actor, count_work)["rectification"] == len(expected)
 
 
 def test_a_good_rating_opens_nothing(office):
@@ -249,8 +288,9 @@ def test_who_rated_anonymously_answers_by_the_rating(office):
     ended = office.within(at_the_kiosk, lambda tx: commands.answer_again(tx, rating.id, "satisfied"))
     assert (ended.status, ended.asker) == ("closed", None)
     assert office.within(at_the_kiosk, lambda tx: queries.get_for_rater(tx, rating.id))["outcome"] == "satisfied"
-    with pytest.raises(NotFound):
-        office.within(at_the_kiosk, lambda tx: commands.answer_again(tx, rating.id, "satisfied"))
+    assert office.within(at_the_kiosk, lambda tx: commands.answer_again(tx, rating.id, "satisfied")) == ended
+    with pytest.raises(ActionNotAllowed):
+        office.within(at_the_kiosk, lambda tx: commands.answer_again(tx, rating.id, "dissatisfied"))
 
 
 def test_staff_who_rate_are_citizens_in_it(office):

@@ -43,14 +43,38 @@ def venue(within, officer):
     return within(venues.add_place, NAME, "511602", None, actor=officer)["id"]
 
 
-def visit(within, venue, browser="one", at=MORNING, *, is_new=False, **fields):
-    return within(venues.rate_visit, venue, {"score": 2} | fields, Origin(f"{browser}-{venue}", is_new=is_new), at=at)
+def visit(within, venue, browser="one", at=MORNING, *, is_new=False, form=None, **fields):
+    origin = Origin(f"{browser}-{venue}", is_new=is_new, form=form)
+    return within(venues.rate_visit, venue, {"score": 2} | fields, origin, at=at)
 
 
-def test_a_visit_is_rated_once_a_browser_and_day(rating_database, within, venue, officer):
-    visit(within, venue, comment="<b>cold</b>", reasons=["long-wait"])
+def test_residents_share_a_device_and_the_fourth_rating_waits_for_the_auditor(within, venue):
+    given = [visit(within, venue, form=f"form-{resident}") for resident in range(5)]
+    assert [rating["held"] for rating in given] == [None, None, None, "waiting", "waiting"]
+    assert len({rating["code"] for rating in given}) == 5
+    (burst,) = bursts_of(within, venue)
+    assert (burst["kind"], burst["ratings"]) == ("burst-of-device", 2)
+    within(burst_detection.check_burst, venue, burst["kind"], 2, actor=AUDITOR, is_counted=True)
+    assert within(author_access.get_rating_by_code, given[-1]["code"])["held"] is None
+    assert visit(within, venue, at=MORNING + DAY)["held"] is None
+
+
+def test_a_form_that_is_sent_twice_counts_once_and_gets_its_code_for_ten_minutes(
+    rating_database, within, venue, officer
+):
+    first = visit(within, venue, form="one")
+    assert visit(within, venue, form="one", at=MORNING + timedelta(minutes=9)) == first
+    assert visit(within, venue, form="one", comment="Somebody else.")["code"] != first["code"]
     with pytest.raises(CaseAlreadyRated):
-        visit(within, venue, score=5)
+        visit(within, venue, form="one", at=MORNING + timedelta(minutes=10))
+    pass_night(rating_database, MORNING + NIGHT)
+    with pytest.raises(CaseAlreadyRated):
+        visit(within, venue, form="one", at=MORNING + NIGHT)
+    assert count_read(within, officer) == 2
+
+
+def test_the_department_reads_visits_after_their_night(rating_database, within, venue, officer):
+    visit(within, venue, comment="<b>cold</b>", reasons=["long-wait"])
     visit(within, venue, "another")
     visit(within, venue, at=MORNING + DAY)
     assert within(queries.list_anonymous_ratings, None, None, actor=officer)["items"] == []
@@ -79,7 +103,9 @@ def test_its_author_reads_the_answer_and_says_whether_it_is_put_right(rating_dat
         within(steps.act, open_work["id"], action, note, None, actor=officer)
     shown = within(author_access.get_rating_by_code, code)
     assert (shown["answers"], shown["actions"]) == (["We heat now.", "It is warm."], ["satisfied", "dissatisfied"])
-    assert within(author_access.reply, code, "satisfied")["actions"] == []
+    for _ in range(2):
+        replied = within(author_access.reply, code, "satisfied")
+        assert (replied["actions"], replied["outcome"]) == ([], "satisfied")
 
 
 def test_removed_venue_cannot_be_rated(within, venue, officer):

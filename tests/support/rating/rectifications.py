@@ -12,9 +12,10 @@ from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import RectificationWaiting
 from services.rating import rating_side_effects
 from services.rating.rating_record import Opinion
-from services.rating.rectifications import commands, queries, store
+from services.rating.rectifications import commands, queries, staff_notices, store
 from services.rating.statistics import counters
 from tests.support.rating.nightly_jobs import COUNTED
 from tests.support.rating.transactions import rating_transaction
@@ -100,7 +101,21 @@ class Office:
         return {fact: count for fact, count in counts.items() if count}
 
     def events(self, field, value):
-        """Return the events in which `field` has this value, in their order."""
+        """Return the events in which `field` has this value, in their order, without the `notices`."""
+        return [event for event in self._read_outbox(field, value) if event.type != RectificationWaiting.type]
+
+    def notices(self, department):
+        """Return the events by which this department was notified that it is its turn."""
+        events = self._read_outbox("department", department)
+        return [event.data for event in events if event.type == RectificationWaiting.type]
+
+    def send_due_notices(self):
+        def send(session, due):
+            staff_notices.notify_of_anonymous(self.transaction(session), due)
+
+        job_scheduler.run_due(self.database, "rating", staff_notices.OF_ANONYMOUS, send, self.now)
+
+    def _read_outbox(self, field, value):
         with self.database.transaction() as session:
             rows = session.execute(text("SELECT body FROM outbox ORDER BY id")).scalars()
             found = [Envelope.from_json(body) for body in rows if value in body]

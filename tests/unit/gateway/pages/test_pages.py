@@ -416,8 +416,8 @@ def test_rating_a_closed_case() -> None:
     assert (shown, sequence, given) == (SHOWN, 4, expected | {"is_anonymous": False})
     assert (bool(origin["browser"]), origin["is_clerks"]) == (True, False)
     rpc.answers["rating.rate_encounter"] = CaseAlreadyRated("OH-1")
-    assert client.post("/cases/OH-1/rating", data={"score": "1"}).status_code == 303
     rpc.answers["rating.list_encounters"] = listed(RATED)
+    assert client.post("/cases/OH-1/rating", data=typed).status_code == 303
     assert "/cases/OH-1/rating" not in client.get("/cases/OH-1").text
     # an anonymous rating is not shown, and the page does not ask again
     rpc.answers["rating.list_encounters"] = listed(RATED | {"rating": None})

@@ -61,6 +61,12 @@ def test_one_shows_what_was_written_as_text_and_a_button_for_each_step() -> None
     assert [f'value="{action}"' in page for action in ("answer", "appeal", "settle")] == [True, True, False]
 
 
+@pytest.mark.parametrize("actions", [["answer"], ["answer", "appeal"]])
+def test_an_appeal_is_mentioned_only_with_its_button(actions: list[str]) -> None:
+    _, gateway = officer(get_rectification=FOUND | {"actions": actions})
+    assert ("you can appeal" in gateway.get(f"{PAGE}?lang=en").text) is ("appeal" in actions)
+
+
 def test_a_decision_is_sent_as_a_review() -> None:
     rpc, gateway = officer(get_rectification=FOUND, act_on_rectification=FOUND)
     assert gateway.post(PAGE, data={"action": "uphold", "note": "Why."}).headers["location"].endswith("?show=to-review")

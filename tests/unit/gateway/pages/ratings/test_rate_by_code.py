@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from chassis.util import clock
 from gateway.pages.ratings.rate_by_code import url_of
 from gateway.web.templates import static_url
 from onehall.contracts.errors import CaseAlreadyRated, NotFound, TooManyAttempts
@@ -62,7 +63,12 @@ def test_the_form_rates_once(rpc):
     ((_, encounter, content, _),) = rpc.of("rating.rate_encounter")
     assert (encounter, content["score"]) == (4, 2)
     rpc.answers["rating.rate_encounter"] = CaseAlreadyRated("OH-1")
-    assert gateway.post("/rate", data=FORM, headers=ENGLISH).status_code == 409
+    assert GIVEN["code"] in gateway.post("/rate", data=FORM, headers=ENGLISH).text, "a reload keeps the code"
+    assert make_gateway_client(rpc).post("/rate", data=FORM, headers=ENGLISH).status_code == 409
+    second = gateway.post("/rate", data=FORM | {"comment": "Three trips."}, headers=ENGLISH)
+    assert second.status_code == 409
+    assert "Three trips.</textarea>" in second.text
+    assert GIVEN["code"] not in second.text
     rpc.answers["rating.list_encounters"] = listed(RATED)
     assert "already been rated" in gateway.post("/rate", data=CODE_FORM, headers=ENGLISH).text
 
@@ -120,9 +126,58 @@ def test_browser_keeps_its_id_when_rating_a_venue(rpc):
     assert first == second
     assert "is_new" not in first, "a browser that has opened the form has its cookie"
     rpc.answers["rating.rate_visit"] = CaseAlreadyRated(VENUE["id"])
-    assert gateway.post(url, data={"score": "5"}, headers=ENGLISH).status_code == 409
+    repeated = gateway.post(url, data={"score": "5", "comment": "Warm."}, headers=ENGLISH)
+    assert (repeated.status_code, "Warm.</textarea>" in repeated.text) == (409, True)
     rpc.answers["rating.get_place"] = NotFound("place")
     assert gateway.get(url, headers=ENGLISH).status_code == 404
+
+
+@pytest.mark.parametrize("end", ["done", "new form", "ten minutes"])
+def test_a_venues_code_survives_a_reload_until_the_next_person_may_come(rpc, monkeypatch, end):
+    gateway = make_gateway_client(rpc)
+    url = f"/rate/places/{VENUE['id']}"
+    form = gateway.get(url, headers=ENGLISH)
+    assert form.headers["cache-control"] == "no-store"
+    (form_id,) = re.findall('name="_form" value="([^"]+)"', form.text)
+    rated = gateway.post(url, data={"score": "2", "_form": form_id}, headers=ENGLISH)
+    assert GIVEN["code"] not in str(rated.headers)
+    assert rpc.of("rating.rate_visit")[0][2]["form"] == form_id
+    thanks = rated.headers["location"]
+    for _ in range(2):
+        page = gateway.get(thanks, headers=ENGLISH)
+        assert GIVEN["code"] in page.text
+        assert page.headers["refresh"].endswith(thanks)
+    assert GIVEN["code"] not in gateway.get("/rate/places/another/thanks").text
+    assert GIVEN["code"] not in make_gateway_client(rpc).get(thanks).text
+
+    if end == "done":
+        assert f'action="{thanks}"' in page.text
+        assert gateway.post(thanks).headers["location"] == thanks
+    elif end == "new form":
+        assert form_id not in gateway.get(url).text
+    else:
+        later = clock.timestamp() + 600
+        monkeypatch.setattr(clock, "timestamp", lambda: later)
+    page = gateway.get(thanks, headers=ENGLISH)
+    assert GIVEN["code"] not in page.text
+    assert f'href="{url}"' in page.text
+
+
+@pytest.mark.parametrize(
+    ("now", "words"),
+    [
+        ({"actions": [], "status": "closed", "outcome": "satisfied"}, "the citizen is satisfied"),
+        ({"actions": [], "status": "disputed"}, "You have said that you are not satisfied"),
+        ({"actions": ["satisfied"], "answers": ["Sorry.", "Fixed again."]}, "Fixed again."),
+    ],
+)
+def test_reloading_after_a_reply_shows_how_it_stands_and_does_not_reply_again(rpc, now, words):
+    rating = {"department": "civil-affairs", "month": "2026-03", "score": 1, "comment": None, "answers": ["Sorry."]}
+    rpc.answers["rating.get_rating_by_code"] = rating | now
+    reply = {"code": CODE, "reply": "satisfied", "_answers": "1"}
+    page = make_gateway_client(rpc).post("/rate/answer", data=reply, headers=ENGLISH)
+    assert (page.status_code, words in page.text) == (200, True)
+    assert rpc.of("rating.reply_to_answer") == []
 
 
 def test_client_without_cookies_is_flagged_as_new_and_sees_that_its_rating_is_held(rpc):
