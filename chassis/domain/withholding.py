@@ -9,7 +9,20 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final, Literal, get_args
 
-Withholding = Literal["none", "state-secret", "third-party", "internal", "not-held", "not-processed", "not-applicable"]
+Withholding = Literal[
+    "none",
+    "state-secret",
+    "third-party",
+    "internal",
+    "not-existing",
+    "other-office",
+    "repeated",
+    "special-law",
+    "needs-processing",
+    "not-held",
+    "not-processed",
+    "not-applicable",
+]
 
 NOTHING_WITHHELD: Final = "none"
 NOT_APPLICABLE: Final = "not-applicable"
@@ -19,6 +32,8 @@ UNKNOWN: Final = "unknown"
 
 OF_APPROVAL: Final[tuple[str, ...]] = get_args(Withholding)
 OF_REFUSAL: Final = tuple(code for code in OF_APPROVAL if code != NOTHING_WITHHELD)
+JOINED: Final = frozenset({"not-held", "not-processed"})
+"""Each joins several answers of article 36, of which a reply must give one. So pages do not offer them."""
 REVIEW_FIRST: Final = frozenset({"state-secret", "third-party", "internal"})
 
 

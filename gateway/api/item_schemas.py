@@ -387,6 +387,11 @@ class Item(BaseModel):
     promised_days: int | None = Field(default=None, description="how long an officer takes. See also `is_instant`")
     statutory_days: int | None = None
     day_unit: Literal["working", "calendar"] | None = None
+    extension_days: int | None = Field(default=None, description="the longest extension, in working days")
+    extension_rule: LanguageText | None = Field(default=None, description="the law that allows the extension")
+    information_request: bool | None = Field(
+        default=None, description="whether it takes requests for government information, if the item says so"
+    )
     assurance: int | None = Field(default=None, description="the level of identity assurance that the applicant needs")
     handling: Literal["online", "visit", "counter"] | None = Field(
         default=None, description="wholly online, checked online and finished in person, or at a counter only"

@@ -36,7 +36,7 @@ def describe_copy(notice: Notice, translate: Catalogue, base_url: str) -> dict[s
 def template_data(notice: Notice, translate: Catalogue, base_url: str) -> dict[str, Any]:
     department = translate.pick(notice["issuer"]) or translate.word("department", notice["department"])
     issued = date.fromisoformat(notice["issued_on"])
-    lines = [translate(f"case-notice.opening.{notice['kind']}")]
+    lines = [_describe_opening(notice, translate)]
     if notice["withdrawn_on"]:
         lines.insert(0, translate("case-notice.withdrawn", day=translate.day(notice["withdrawn_on"])))
     data = {
@@ -64,6 +64,12 @@ def template_data(notice: Notice, translate: Catalogue, base_url: str) -> dict[s
     if "code" in notice:
         data |= describe_code(notice["code"], translate, base_url)
     return data
+
+
+def _describe_opening(notice: Notice, translate: Catalogue) -> str:
+    if extension := notice.get("extension"):
+        return translate("case-notice.extended-by", days=extension["days"], rule=translate.pick(extension["rule"]))
+    return translate(f"case-notice.opening.{notice['kind']}")
 
 
 def _list_rows(notice: Notice, translate: Catalogue) -> list[tuple[str, str]]:

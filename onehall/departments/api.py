@@ -405,6 +405,12 @@ class Item(TypedDict):
     """how long an officer takes. See also `is_instant`"""
     statutory_days: NotRequired[int | None]
     day_unit: NotRequired[Literal["working", "calendar"] | None]
+    extension_days: NotRequired[int | None]
+    """the longest extension, in working days"""
+    extension_rule: NotRequired[LanguageText | None]
+    """the law that allows the extension"""
+    information_request: NotRequired[bool | None]
+    """whether it takes requests for government information, if the item says so"""
     assurance: NotRequired[int | None]
     """the level of identity assurance that the applicant needs"""
     handling: NotRequired[Literal["online", "visit", "counter"] | None]
@@ -1083,11 +1089,31 @@ class CaseAction(TypedDict):
     """needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note. If
     `confirmed` also has `print-reason`, the case file prints it"""
     withholding: NotRequired[
-        Literal["none", "state-secret", "third-party", "internal", "not-held", "not-processed", "not-applicable"] | None
+        Literal[
+            "none",
+            "state-secret",
+            "third-party",
+            "internal",
+            "not-existing",
+            "other-office",
+            "repeated",
+            "special-law",
+            "needs-processing",
+            "not-held",
+            "not-processed",
+            "not-applicable",
+        ]
+        | None
     ]
     """needed to decide a request for government information: the ground on which a refusal withholds all of it,
     or an approval a part. `none`: the approval discloses everything. After `state-secret`, `third-party` and
-    `internal`, a review must come before a suit. `not-applicable`: it is no such request"""
+    `internal`, a review must come before a suit. `not-applicable`: it is no such request. `not-held` and
+    `not-processed` each join several answers, so prefer the exact one"""
+    days: NotRequired[int | None]
+    """with `extend_limit`: the working days to add. The default is the most that the item's rule allows"""
+    rule: NotRequired[str | None]
+    """with `extend_limit`: the law and article that allow it. Needed with `days` if the item has no rule, and
+    refused if it has one"""
     confirmations: NotRequired[list[str] | None]
     """with `correct` and `supply`: the forms whose `statement` the person has confirmed again"""
     on_paper: NotRequired[bool | None]

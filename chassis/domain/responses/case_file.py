@@ -125,6 +125,14 @@ class QuestionThread(TypedDict):
     may_answer: bool
 
 
+class ExtensionOffer(TypedDict):
+    max_days: int
+    rule: dict[str, str]
+    """empty if none is known"""
+    is_settled: bool
+    """otherwise the supervisor enters the days and the rule"""
+
+
 class CaseFile(StaffFields):
     """Everything that a page about a case shows: the response of `get_case_file`."""
 
@@ -132,6 +140,8 @@ class CaseFile(StaffFields):
     notices: NotRequired[list[NoticeSummary]]
     asks_withholding: NotRequired[bool]
     """the open case may be a request for government information, so a decision says what it withholds"""
+    extension: NotRequired[ExtensionOffer]
+    """if the reader may extend the time limit"""
     deemed_on: NotRequired[str]
     """the day from which a licence that still waits for its acceptance counts as accepted"""
     deliver_by: NotRequired[str]

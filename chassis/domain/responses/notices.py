@@ -27,6 +27,12 @@ class RequestedThing(TypedDict):
     """what staff have typed"""
 
 
+class NoticeExtension(TypedDict):
+    days: int
+    """working days"""
+    rule: dict[str, str]
+
+
 class NoticeContent(TypedDict):
     """What a notice states. It is saved when the notice is issued. Only an erasure changes it."""
 
@@ -47,6 +53,8 @@ class NoticeContent(TypedDict):
     answer_by: str | None
     note: str | None
     remedy: Remedy | None
+    extension: NotRequired[NoticeExtension]
+    """A stored notice of an extension without it has given the ten days of article 42."""
     code: NotRequired[str]
     """for `/verify`. Only a notice that was to be sealed has it, and `region`"""
     region: NotRequired[str]

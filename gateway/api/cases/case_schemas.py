@@ -121,7 +121,7 @@ class Appointment(Body):
 
 
 _DETAILS = {
-    "for_whom",
+    *("for_whom", "days", "rule"),
     *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
     *("appointment", "on_paper", "confirmed", "confirmed_reason", "confirmations", "result", "withholding"),
 }
@@ -223,7 +223,19 @@ class CaseAction(Body):
         default=None,
         description="needed to decide a request for government information: the ground on which a refusal withholds"
         " all of it, or an approval a part. `none`: the approval discloses everything. After `state-secret`,"
-        " `third-party` and `internal`, a review must come before a suit. `not-applicable`: it is no such request",
+        " `third-party` and `internal`, a review must come before a suit. `not-applicable`: it is no such request."
+        " `not-held` and `not-processed` each join several answers, so prefer the exact one",
+    )
+    days: int | None = Field(
+        default=None,
+        ge=1,
+        le=365,
+        description="with `extend_limit`: the working days to add. The default is the most that the item's rule allows",
+    )
+    rule: Annotated[Text, Field(max_length=200)] | None = Field(
+        default=None,
+        description="with `extend_limit`: the law and article that allow it. Needed with `days` if the item has no"
+        " rule, and refused if it has one",
     )
     confirmations: list[Code] | None = Field(
         default=None,

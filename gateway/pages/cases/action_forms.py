@@ -15,7 +15,14 @@ from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
 from chassis.domain.responses.result_paper import READY
 from gateway.i18n import Catalogue
-from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict, result_edits, withholding
+from gateway.pages.cases import (
+    approval_fields,
+    approval_warnings,
+    certificate_conflict,
+    extension_fields,
+    result_edits,
+    withholding,
+)
 from gateway.pages.cases.held_licence import describe_restored
 from gateway.pages.documents.attachments import HANDED_IN, document_names, list_unused_wholes
 from gateway.pages.documents.evidence import fetched, list_disputed
@@ -291,6 +298,9 @@ class ReopenForm(ReasonedForm):
 
 
 class ExtensionForm(ReasonedForm):
+    def read_details(self, posted: FormData) -> dict[str, Any]:
+        return super().read_details(posted) | extension_fields.read(posted)
+
     def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
         consequences = []
         if file["case"]["due"]["state"] in ("overdue", "escalated"):

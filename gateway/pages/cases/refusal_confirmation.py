@@ -16,8 +16,8 @@ from starlette.datastructures import FormData
 from chassis.domain.approval_wording import READS_AS_APPROVAL, reads_as_approval
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
-from gateway.pages.cases import second_officer_panel, withholding
-from gateway.pages.cases.action_forms import REASONED, RefusalForm, find_form
+from gateway.pages.cases import extension_fields, second_officer_panel, withholding
+from gateway.pages.cases.action_forms import REASONED, ExtensionForm, RefusalForm, find_form
 from gateway.web import confirmed_warnings
 from gateway.web.confirm_page import fields_of, is_confirmed
 from gateway.web.page import text_in
@@ -45,7 +45,8 @@ def with_standard_text(posted: FormData, name: str) -> str:
 def reasons_in(posted: FormData) -> list[tuple[str, str]]:
     """Return the reasons that staff have typed on the page that asks for them. Each is a pair: the name of the field
     and the text."""
-    names = (f"{action}.reason" for action in REASONED)
+    names = [f"{action}.reason" for action in REASONED]
+    names += (extension_fields.DAYS, extension_fields.RULE)
     return [(name, reason) for name in names if (reason := text_in(posted, name))]
 
 
@@ -81,9 +82,12 @@ class Refusal:
     fields: Sequence[tuple[str, str]]
     before: str = ""
     question: withholding.Question | None = None
+    extension: extension_fields.ExtensionFields | None = None
 
 
-def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalogue, error: str = "") -> Refusal:
+def refusal_of(
+    file: CaseFile, action: str, posted: FormData, translate: Catalogue, error: str = "", faults: Sequence[Fault] = ()
+) -> Refusal:
     form = REASONED[action]
     worded_as = form.worded_as or action
     note = note_of_page(posted)
@@ -99,7 +103,14 @@ def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalog
         is_unanswered = is_confirmed(posted) and not text_in(posted, field.name)
         question = field.ask(file, posted, translate, translate("rule.withholdingNeeded") if is_unanswered else "")
         hidden_fields = [pair for pair in hidden_fields if pair[0] not in (field.name, field.marker)]
+    extension = None
+    if isinstance(form, ExtensionForm):
+        extension = extension_fields.fill(file, posted, translate, faults)
+        hidden_fields = [
+            pair for pair in hidden_fields if pair[0] not in (extension_fields.DAYS, extension_fields.RULE)
+        ]
     return Refusal(
+        extension=extension,
         question=question,
         action=action,
         title=translate(f"refusal.sure-{worded_as}", name=translate.pick(file["case"]["item_name"])),

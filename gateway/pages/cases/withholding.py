@@ -8,7 +8,7 @@ from typing import Final
 from starlette.datastructures import FormData
 
 from chassis.domain.responses.case_file import CaseFile
-from chassis.domain.withholding import OF_APPROVAL, OF_REFUSAL
+from chassis.domain.withholding import JOINED, OF_APPROVAL, OF_REFUSAL
 from gateway.i18n import Catalogue
 from gateway.web.page import text_in
 
@@ -48,12 +48,17 @@ class WithholdingField:
     def ask(self, file: CaseFile, posted: FormData, translate: Catalogue, error: str) -> Question | None:
         if not file.get("asks_withholding"):
             return None
+        choices = []
+        for code in self.codes:
+            if code in JOINED:
+                continue
+            choices.append((code, translate.word(f"withholding-{self.decision}", code)))
         return Question(
             name=self.name,
             marker=self.marker,
             legend=translate(f"withholding.ask-{self.decision}"),
             hint=translate(f"withholding.hint-{self.decision}"),
-            choices=[(code, translate.word(f"withholding-{self.decision}", code)) for code in self.codes],
+            choices=choices,
             chosen=text_in(posted, self.name),
             error=error,
         )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 from urllib.parse import urlencode
 
@@ -18,6 +19,7 @@ from gateway.pages.cases import (
     approval_fields,
     approval_warnings,
     certificate_conflict,
+    extension_fields,
     just_decided,
     refusal_confirmation,
     result_edits,
@@ -49,6 +51,7 @@ from onehall.contracts.errors import (
     ActionNotAllowed,
     CaseChanged,
     CorrectionAlreadyRequested,
+    Fault,
     InvalidInput,
     NotPermitted,
 )
@@ -168,7 +171,9 @@ def _action_in(posted: FormData) -> str:
     return text_in(posted, NEXT) or text_in(posted, "action")
 
 
-async def _ask_before_refusing(page: Page, number: str, action: str, posted: FormData, error: str = "") -> Response:
+async def _ask_before_refusing(
+    page: Page, number: str, action: str, posted: FormData, error: str = "", faults: Sequence[Fault] = ()
+) -> Response:
     """Ask for the reason of a refusal, and show its consequences. Nothing has happened yet, so this page may be
     reloaded."""
     file = await read_file(page, number)
@@ -176,12 +181,14 @@ async def _ask_before_refusing(page: Page, number: str, action: str, posted: For
         return await _show_changed(page, file, action, posted, 412)
     if action not in refusal_confirmation.possible_in(file):
         return await _show_changed(page, file, action, posted, 409)
-    refusal = refusal_confirmation.refusal_of(file, action, posted, page.translate, error)
+    refusal = refusal_confirmation.refusal_of(file, action, posted, page.translate, error, faults)
     refill = [*refusal.fields, (f"{action}.reason", refusal.reason)]
     question = refusal.question
     if question:
         refill.append((question.name, question.chosen))
-    status = 422 if error or (question and question.error) else 200
+    if refusal.extension:
+        refill += [(extension_fields.DAYS, refusal.extension.days), (extension_fields.RULE, refusal.extension.rule)]
+    status = 422 if error or faults or (question and question.error) else 200
     section = "/work" if NEXT in posted else "/cases"
     return page.render(
         "shared/confirmations/refusal.html", status, posted=refill, refusal=refusal, case=file["case"], section=section
@@ -258,8 +265,10 @@ async def _ask_again_before_refusing(
     if list_unconfirmed(error) or fault["rule"] == "withholdingNeeded":
         # the page shows the warning or the open question by itself
         return await _ask_before_refusing(page, number, action, posted)
-    message = refusal_confirmation.describe_reason_error(action, fault, page.translate)
-    return await _ask_before_refusing(page, number, action, posted, message)
+    message = ""
+    if fault["pointer"] not in extension_fields.POINTERS:
+        message = refusal_confirmation.describe_reason_error(action, fault, page.translate)
+    return await _ask_before_refusing(page, number, action, posted, message, error.faults)
 
 
 async def _do(page: Page, number: str, action: str, note: str, posted: FormData) -> CaseView | None:

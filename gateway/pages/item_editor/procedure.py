@@ -48,12 +48,33 @@ _FEE_STEPS: Final[list[dict[str, Any]]] = [
 """An officer's step comes first, because the note that ends it brings the applicant the pay code."""
 
 
+_INFORMATION_REQUEST: Final = {"by-name": None, "yes": True, "no": False}
+
+
+def _information_request_field(e: Editing) -> Field:
+    path = ("information_request",)
+    choices = {}
+    chosen = ""
+    for choice, value in _INFORMATION_REQUEST.items():
+        choices[choice] = e.t(f"item-option.information-{choice}")
+        if e.get(path) is value:
+            chosen = choice
+
+    def write(choice: str) -> None:
+        e.put(path, _INFORMATION_REQUEST.get(choice))
+
+    return field(e, "information_request", "select", options=choices, value=chosen, write=write)
+
+
 def cards(e: Editing) -> list[Card]:
     t = e.t
     limits = [
         field(e, "promised_days", "number"),
         field(e, "statutory_days", "number"),
         field(e, "day_unit", "select", options=options(e, "item-option.", "working calendar"), default="working"),
+        field(e, "extension_days", "number"),
+        field(e, "extension_rule"),
+        _information_request_field(e),
         field(e, "guide.time_limits", is_rare=not e.get(("guide", "time_limits"))),
     ]
     fee = [*fee_fields(e), field(e, "guide.fee", is_rare=not e.get(("guide", "fee")))]

@@ -26,7 +26,8 @@ KEYS_OF_TABS: Final = {
     "parts": "parts proposed",
     "questions": "asks applicant situations situations_reworded rules form layout example",
     "documents": "documents papers",
-    "procedure": "steps usual_steps promised_days statutory_days day_unit fee result automatic",
+    "procedure": "steps usual_steps promised_days statutory_days day_unit fee result automatic"
+    " extension_days extension_rule information_request",
 }
 """Which page is named for a problem with a key. All other keys are on the page `service`."""
 _MAX_DEPTH: Final = 12

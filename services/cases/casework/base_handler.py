@@ -12,6 +12,7 @@ from services.cases.documents.requirements import outstanding_requests
 from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.base_action import Action
 from services.cases.rules.workflow.case import Case, Change
+from services.cases.rules.workflow.procedure import Procedure
 
 
 @dataclass
@@ -31,6 +32,10 @@ class Handler:
     def is_offered(tx: Transaction, case: Case) -> bool:
         """Return whether to list the action as possible. Every page of a case may ask this."""
         return True
+
+    def adapt_procedure(self, procedure: Procedure) -> Procedure:
+        """Return the procedure by which the action's rule decides."""
+        return procedure
 
     def require_possible(self, change: Change) -> None:
         """Check the action against data outside the case, before anything is written."""

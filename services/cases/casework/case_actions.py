@@ -109,7 +109,7 @@ def act_on_case(
             details=parsed,
             named=outstanding_requests.load_requestable(tx, case) if rule.only_once else (),
             versions=applicant_version_conflicts.versions_read(case, action, versions, unread),
-            procedure=requested_rows.with_cells(procedure, item.form, answers),
+            procedure=handler.adapt_procedure(requested_rows.with_cells(procedure, item.form, answers)),
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
             history=store.load_history(tx, number) if rule.needs_history(case, procedure) else (),

@@ -1,4 +1,4 @@
-"""The days that the Administrative Licensing Law sets for a case, besides its deadline."""
+"""The days that the law sets for a case, besides its deadline."""
 
 from __future__ import annotations
 
@@ -9,9 +9,11 @@ from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.working_days import add_days, day_of
 from onehall.contracts.events import CaseApproved
 from services.cases.core.handling.late_acceptance import load_deemed_day
+from services.cases.core.handling.limit_rules import find_extension_terms
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
+from services.cases.rules.workflow.states import EXTEND_LIMIT
 
 _DELIVERY_DAYS: Final = 10
 """Working days after the decision (articles 44 and 82)."""
@@ -22,6 +24,10 @@ def add_statutory_dates(
 ) -> None:
     if deemed_on := load_deemed_day(tx, case, procedure, history):
         file["deemed_on"] = deemed_on.isoformat()
+    if EXTEND_LIMIT in file["actions"]:
+        terms = find_extension_terms(tx, case)
+        rule = dict(terms.longest.rule) if terms.longest else {}
+        file["extension"] = {"max_days": terms.max_days, "rule": rule, "is_settled": terms.is_settled}
     if (
         case.kind == "licence"
         and case.decision == "approved"

@@ -114,6 +114,11 @@ properties:
   promised_days: {type: integer, minimum: 0, maximum: 3660}
   statutory_days: {type: integer, minimum: 1, maximum: 3660}
   day_unit: {enum: [working, calendar]}
+  # the longest extension in working days, and the law that allows it. Each needs the other
+  extension_days: {type: integer, minimum: 1, maximum: 365}
+  extension_rule: {$ref: "#/$defs/languages"}
+  # whether it takes requests for government information. Without it, its name and legal basis decide
+  information_request: {type: boolean}
   fee:
     type: object
     additionalProperties: false
@@ -723,6 +728,8 @@ $defs:
       x-limits-payment: {type: boolean}
       # the table that has replaced this text: pages no longer ask it, and API clients may send either
       x-replaced-by: {type: string}
+      # it asks for the code of the invoice whose number is this question, or this column of the same table
+      x-code-of: {type: string}
       # which fact about the applicant is asked here: what is known of it is filled in (docs/editors/answers.md)
       x-known:
         enum:

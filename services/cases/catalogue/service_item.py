@@ -18,6 +18,7 @@ from services.cases.catalogue.result_fields import list_approval_inputs, names_i
 from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.themes import themes_of
 from services.cases.rules import online_forms, validation
+from services.cases.rules.workflow.extension_terms import Extension
 from services.cases.rules.workflow.procedure import Procedure
 
 WITHDRAWN = "withdrawn"
@@ -272,6 +273,18 @@ class ServiceItem:
     def _perhaps_required(self) -> frozenset[str]:
         """The names of all questions that the form requires, always or on some condition."""
         return frozenset(_required_in(self.description["form"]))
+
+    @property
+    def extension(self) -> Extension | None:
+        """The longest extension of its time limit, if the item states one."""
+        if "extension_days" not in self.description:
+            return None
+        return Extension(self.description["extension_days"], self.description["extension_rule"])
+
+    @property
+    def is_information_request(self) -> bool | None:
+        """Whether it takes requests for government information. None if the item does not say."""
+        return self.description.get("information_request")
 
     @cached_property
     def procedure(self) -> Procedure:

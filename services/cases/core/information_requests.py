@@ -1,4 +1,5 @@
-"""Guesses which cases are requests for government information. The guess only makes pages ask the officer."""
+"""Recognises requests for government information. Unless the item says whether it takes them, this is a guess, which
+only makes pages ask, and counts the time limit from an earlier day."""
 
 from __future__ import annotations
 
@@ -15,14 +16,26 @@ _REGULATION: Final = "政府信息公开条例"
 
 
 def may_be_information_request(tx: Transaction, case: Case) -> bool:
-    filed = tx.item(case.item, case.item_version)
-    if not _can_end_with_reply(filed):
-        return False
-    # An editor's correction also reaches cases that were filed before it.
-    current = tx.catalogue.get(case.item) if case.item in tx.catalogue else filed
-    if _REGULATION in current.description.get("legal_basis", {}).get("zh-Hans", ""):
+    return _can_end_with_reply(tx.item(case.item, case.item_version)) and _seems_to_ask(find_current_item(tx, case))
+
+
+def may_take_information_requests(item: ServiceItem) -> bool:
+    return _can_end_with_reply(item) and _seems_to_ask(item)
+
+
+def find_current_item(tx: Transaction, case: Case) -> ServiceItem:
+    """An editor's correction also reaches cases that were filed before it."""
+    if case.item in tx.catalogue:
+        return tx.catalogue.get(case.item)
+    return tx.item(case.item, case.item_version)
+
+
+def _seems_to_ask(item: ServiceItem) -> bool:
+    if item.is_information_request is not None:
+        return item.is_information_request
+    if _REGULATION in item.description.get("legal_basis", {}).get("zh-Hans", ""):
         return True
-    return is_named_as_information_request(current.name["zh-Hans"])
+    return is_named_as_information_request(item.name["zh-Hans"])
 
 
 def require_withholding(tx: Transaction, case: Case, sent: str | None, allowed: Sequence[str]) -> str | None:

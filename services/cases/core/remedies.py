@@ -13,7 +13,7 @@ from chassis.domain.remedies import ADVERSE_EVENTS, Remedy
 from chassis.domain.withholding import REVIEW_FIRST, UNKNOWN, is_reply
 from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.issuing_authority import issuer_of
-from services.cases.core.information_requests import may_be_information_request
+from services.cases.core.information_requests import find_current_item, may_be_information_request
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.states import NOT_ACCEPTED
@@ -54,8 +54,7 @@ def _find_order(tx: Transaction, case: Case, withholding: str | None) -> Remedy:
             return Remedy(withholding=withholding, review_first=True, names_silence=True)
         return Remedy(withholding=withholding)
     # The law at the decision counts, so an editor's correction also reaches cases that were filed before it.
-    current = tx.catalogue.get(case.item) if case.item in tx.catalogue else tx.item(case.item, case.item_version)
-    if current.description.get("review_first"):
+    if find_current_item(tx, case).description.get("review_first"):
         return Remedy(review_first=True, names_silence=True)
     if withholding is None and may_be_information_request(tx, case):
         # This wording names both orders with their conditions, so it is true even if the guess is wrong.

@@ -888,7 +888,7 @@ events:
   case.limit-extended:
     subject: "We need more time for your application: {{ item }}"
     body: |
-      We cannot decide on your application for "{{ item }}" ({{ number }}) within its time limit. We have extended the limit by ten working days, as the law allows.
+      We cannot decide on your application for "{{ item }}" ({{ number }}) within its time limit. We have extended the limit, as the law allows.
 
       The page of your application has the notice, with the reason and the new last day. You do not need to do anything.
 

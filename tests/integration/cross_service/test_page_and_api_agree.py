@@ -50,7 +50,7 @@ class Desk(ServedCase):
             "documents": [["id_number", self.person["id_number"]]],
             "verification": {"method": "counter", "at": "2026-01-01T00:00:00+00:00"},
         }
-        super().__init__(database, **{"kind": "licence", "steps": ["审批"]} | changes)
+        super().__init__(database, **{"kind": "licence", "statutory_days": 20, "steps": ["审批"]} | changes)
         self.officer = replace(self.dan, roles=("officer", "supervisor"))
         self.rpc.answers |= {"rating.list_encounters": {"items": []}, "notify.mark_cases_read": 0}
 

@@ -1,5 +1,5 @@
 code: sole-trader
-version: 18
+version: 19
 online: true
 official_code: 511A0074300005-511602000000-000-115113016823646795-1-00
 name: {zh-Hans: 个体工商户设立登记, zh-Hant: 個體工商戶設立登記, en: Registration of a sole trader}
@@ -25,6 +25,11 @@ relations: [self, adult]
 promised_days: 1
 statutory_days: 3
 day_unit: working
+extension_days: 3
+extension_rule:
+  zh-Hans: 《中华人民共和国市场主体登记管理条例》第十九条
+  zh-Hant: 《中華人民共和國市場主體登記管理條例》第十九條
+  en: Regulation on the Registration of Market Entities, article 19
 fee:
   amount: "0"
   text: {zh-Hans: 不收费, zh-Hant: 不收費, en: No fee}

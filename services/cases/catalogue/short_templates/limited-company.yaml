@@ -9,6 +9,10 @@ audience: any
 relations: [self, adult]
 promised_days: 2
 statutory_days: 3
+extension_days: 3
+extension_rule:
+  zh-Hans: 《中华人民共和国市场主体登记管理条例》第十九条
+  en: Regulation on the Registration of Market Entities, article 19
 fee: 0
 legal_basis:
   zh-Hans: 《中华人民共和国公司法》；《中华人民共和国市场主体登记管理条例》

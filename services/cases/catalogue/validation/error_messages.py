@@ -13,6 +13,11 @@ ARROW: Final = " → "
 _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     "untranslated": ("没有{languages}的文字", "沒有{languages}的文字", "not translated into {languages}"),
     "twice": ("{code} 出现多次", "{code} 出現多次", "{code} is listed more than once"),
+    "extension-incomplete": (
+        "最长延期天数和延期依据须同时填写",
+        "最長延期天數和延期依據須同時填寫",
+        "state both the longest extension and its rule, or neither",
+    ),
     "over-promised": (
         "承诺时限超过法定时限",
         "承諾時限超過法定時限",

@@ -126,6 +126,9 @@ def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, Localized
     yield from question_rules.errors_of_references(description)
     if description.get("promised_days", 0) > description.get("statutory_days", 3660):
         yield "$.promised_days", localize("over-promised")
+    if ("extension_days" in description) != ("extension_rule" in description):
+        missing = "extension_rule" if "extension_days" in description else "extension_days"
+        yield f"$.{missing}", localize("extension-incomplete")
 
 
 def _errors_of_documents(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:

@@ -59,7 +59,7 @@ def _compose(tx: Transaction, change: Change, note: str | None) -> NoticeContent
     if due_on and due_on < day_of(tx.now):
         # an extension leaves a broken promise as it is, and the notice must not make it again
         due_on = None
-    return NoticeContent(
+    content = NoticeContent(
         department=case.department,
         issuer=name_on_results(tx.places, tx.catalogue, item, case.region, case.department),
         phone=contacts_of_case(tx.places, case, item)["office"]["phone"],
@@ -76,6 +76,9 @@ def _compose(tx: Transaction, change: Change, note: str | None) -> NoticeContent
         note=note,
         remedy=change.details.get("remedy"),
     )
+    if change.extension:
+        content["extension"] = {"days": change.extension.days, "rule": dict(change.extension.rule)}
+    return content
 
 
 def _find_person(tx: Transaction, case: Case, encrypted: bytes | None) -> str | None:

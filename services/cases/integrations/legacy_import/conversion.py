@@ -25,6 +25,7 @@ from onehall.contracts.events import (
     CorrectionRequested,
 )
 from onehall.contracts.region_code import RegionCode
+from services.cases.core.information_requests import may_take_information_requests
 from services.cases.integrations.legacy_import import value_parsers
 from services.cases.integrations.legacy_import.document_matching import in_words, received
 from services.cases.integrations.legacy_import.legacy_case import LegacyCase, Pause, is_redundant
@@ -138,6 +139,8 @@ def _accepted(case: Case, legacy: LegacyCase, procedure: Procedure, calendar: Ca
         case, status=states.ACCEPTED, step=step.code, handler=handler_of(case, procedure.department_of(step))
     )
     ends_from = step_rules.earliest_end(step, procedure, calendar, at)
+    if may_take_information_requests(legacy.item):
+        at = legacy.submitted_at
     case = replace(case, step_ends_from=ends_from, **deadlines.started(case, step, procedure, calendar, at))
     promised = add_days(calendar, day_of(legacy.promised), 0) if legacy.promised else None
     if promised and case.clock_from and promised >= case.clock_from:

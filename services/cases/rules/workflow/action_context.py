@@ -92,6 +92,9 @@ class Details:
     """The forms whose statements the applicant has ticked with a correction."""
     withholding: str | None = None
     """What the decision on a request for government information withholds. It is empty if a page has asked in vain."""
+    days: int | None = None
+    rule: str | None = None
+    """The working days of an extension, and the law that allows them."""
     is_dry_run: bool = False
     """An approval only raises its questions and errors. If it has none, it raises the error `dryRun`."""
     for_whom: object = None

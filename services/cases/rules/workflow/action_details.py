@@ -11,6 +11,7 @@ from onehall.contracts.correction_reasons import WORDS
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.rules import validation
 from services.cases.rules.workflow.action_context import NO_DETAILS, Appointment, Details, Missing, Paper
+from services.cases.rules.workflow.extension_terms import MAX_RULE
 from services.cases.rules.workflow.renewal import NEWER
 from services.cases.rules.workflow.states import PAPER_FORMS
 
@@ -38,6 +39,8 @@ _OTHERS: Final = (
     "on_paper",
     "confirmations",
     "withholding",
+    "days",
+    "rule",
     "dry_run",
 )
 _NAMED: Final = ("document", "field", "text")
@@ -75,6 +78,8 @@ def read(raw: object) -> Details:
         on_paper=raw.get("on_paper") is True,
         confirmations=_document_codes(raw.get("confirmations"), "/confirmations"),
         withholding=_withholding(raw.get("withholding")),
+        days=_days(raw.get("days")),
+        rule=validation.require_text(raw.get("rule"), "/rule", MAX_RULE),
         is_dry_run=raw.get("dry_run") is True,
         **codes,
     )
@@ -123,6 +128,12 @@ def _withholding(raw: object) -> str | None:
     if raw is not None and not isinstance(raw, str):
         raise InvalidInput([validation.field_error("/withholding", "type", "string")])
     return raw
+
+
+def _days(raw: object) -> int | None:
+    if raw is None or type(raw) is int:
+        return raw
+    raise InvalidInput([validation.field_error("/days", "type", "integer")])
 
 
 def _newer(raw: object) -> str | None:

@@ -14,6 +14,7 @@ from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.events import CaseEvent
 from onehall.contracts.region_code import RegionCode
 from onehall.contracts.successors import Successors
+from services.cases.rules.workflow.extension_terms import Extension
 from services.cases.rules.workflow.states import RUNNING, SUBMITTED
 
 
@@ -211,6 +212,8 @@ class Change:
     actor: Actor
     details: Mapping[str, Any] = field(default_factory=dict)
     before: Case | None = None
+    extension: Extension | None = None
+    """Only the notice keeps it, encrypted, because a supervisor may have typed its rule."""
 
     @property
     def entries(self) -> list[tuple[int, CaseEvent]]:

@@ -45,9 +45,6 @@ DUE_SOON, OVERDUE = 1, 2
 Each level of escalation after `OVERDUE` adds one.
 """
 
-EXTENSION_DAYS: Final = 10
-"""Working days, also for an item that counts calendar days."""
-
 
 @dataclass(frozen=True, slots=True)
 class Escalation:
@@ -116,8 +113,8 @@ def is_in_time(case: Case, at: datetime) -> bool:
     return last is not None and day_of(at) <= last
 
 
-def extended(case: Case, procedure: Procedure, calendar: Calendar, at: datetime) -> dict[str, Any]:
-    """Return the clock fields of a running case whose limits are extended. A limit that has passed does not move.
+def extended(case: Case, days: int, procedure: Procedure, calendar: Calendar, at: datetime) -> dict[str, Any]:
+    """Return the clock fields of a running case that gets these working days. A limit that has passed does not move.
 
     The days are added to those that are left, from which pauses, transfers and new calendars count.
     """
@@ -129,7 +126,7 @@ def extended(case: Case, procedure: Procedure, calendar: Calendar, at: datetime)
     for limit, field_name, last in limits:
         if last is None or last < today:
             continue
-        later = add_days(calendar, last, EXTENSION_DAYS)
+        later = add_days(calendar, last, days)
         fields[field_name] = later
         fields[f"{limit}_left"] = count_days(calendar, start, later, unit)
         fields[f"{limit}_extension"] = count_days(calendar, last, later, unit)
@@ -213,7 +210,7 @@ def followed(
     if is_taken_up or is_restarted:
         fields = started(after, procedure.acceptance, procedure, calendar, at)
         if deemed_on is not None:
-            fields |= _subtract_used_days(after, deemed_on, day_of(at), procedure, calendar)
+            fields |= count_from(after, deemed_on, day_of(at), procedure, calendar)
         return fields if runs else fields | {"clock_from": None}
     if before.clock_from is not None and not runs:
         return stopped(before, procedure, calendar, at)
@@ -222,13 +219,11 @@ def followed(
     return {}
 
 
-def _subtract_used_days(
-    case: Case, deemed_on: date, today: date, procedure: Procedure, calendar: Calendar
-) -> dict[str, Any]:
-    """Return the clock fields of a case that counts as accepted since `deemed_on`. The statutory limit may be over
+def count_from(case: Case, start: date, today: date, procedure: Procedure, calendar: Calendar) -> dict[str, Any]:
+    """Return the clock fields of a case whose time to decide has run since `start`. The statutory limit may be over
     already. The promised one keeps a day, because escalations follow it."""
     unit = procedure.unit
-    used = count_days(calendar, deemed_on, today, unit)
+    used = count_days(calendar, start, today, unit)
     promised_days, statutory_days = _days_to_decide(case, procedure)
     promised = None
     if promised_days is not None:
@@ -238,7 +233,7 @@ def _subtract_used_days(
         statutory = statutory_days - used
     fields = _dated(today, promised, statutory, unit, calendar)
     # counted from today, a limit that is used up would gain a working day
-    last_day = _end(deemed_on, statutory_days, unit, calendar)
+    last_day = _end(start, statutory_days, unit, calendar)
     fields["statutory_due_on"] = last_day
     # the missed acceptance was reported as the breach, and no timer may be due in the past
     fields["is_beyond_statute"] = last_day is not None and last_day < today

@@ -10,6 +10,7 @@ from typing import Any, Final
 from chassis.domain.working_days import WORKING
 from onehall.contracts.questions import Condition
 from services.cases.rules.workflow import states
+from services.cases.rules.workflow.extension_terms import UNKNOWN_TERMS, ExtensionTerms
 from services.cases.rules.workflow.states import ACCEPTED, CLERK, OFFICER, PROVISIONALLY_ACCEPTED, SUBMITTED, SUSPENDED
 
 CALENDAR: Final = "calendar"
@@ -77,6 +78,8 @@ class Procedure:
     delivery: tuple[str, ...] = states.DELIVERY_METHODS
     skipped: frozenset[str] = frozenset()
     """The steps that the answers of one case do not call for (`step_conditions.resolve`)."""
+    extension_terms: ExtensionTerms = UNKNOWN_TERMS
+    """They follow the published item, and are only looked up for an extension (`Handler.adapt_procedure`)."""
 
     @classmethod
     def of(cls, item: Mapping[str, Any]) -> Procedure:

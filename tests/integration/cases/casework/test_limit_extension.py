@@ -1,4 +1,4 @@
-"""A supervisor extends a licence's time limit once by ten working days. No recount loses them, and no lateness goes."""
+"""A supervisor extends a time limit once, as its service's rule allows. No recount loses the days, no lateness goes."""
 
 import io
 from dataclasses import replace
@@ -20,7 +20,9 @@ TERMS = {"kind": "licence", "promised_days": 5, "statutory_days": 20}
 ITEMS = [
     service("stall", name="摊位设置许可", **TERMS),
     service("fair", day_unit="calendar", **TERMS),
-    service("rent", kind="benefit"),
+    service("rent", kind="benefit", statutory_days=20),
+    service("food", kind="licence"),
+    service("shop", kind="licence", extension_days=3, extension_rule="《市场主体登记管理条例》第十九条"),
 ]
 REASON = "需要等待消防部门的现场核查意见"
 BEFORE = ("2026-03-09", "2026-03-30")
@@ -104,11 +106,48 @@ def test_the_page_asks_for_the_reason_and_the_applicant_reads_it_with_the_new_da
         "statutory_due_on": AFTER[1],
     }
     notice = desk.read_notice(number)
-    for words in ("延长办理期限告知书", REASON, "2026年3月23日", "2026年4月13日"):
+    for words in ("延长办理期限告知书", "第四十二条", "延长10个工作日", REASON, "2026年3月23日", "2026年4月13日"):
         assert words in notice
     page = desk.open_as_applicant(number)
-    for words in ("办理期限已延长，最迟到2026年4月13日", "办理期限延长了10个工作日", REASON):
+    for words in ("办理期限已延长，最迟到2026年4月13日", "延长了办理期限", REASON):
         assert words in page
+
+
+def test_the_rule_of_the_service_sets_the_longest_extension_and_the_notice_cites_it(desk):
+    number, shorter = desk.accept("shop"), desk.accept("shop")
+    for details, error in (({"days": 4}, "maximum"), ({"days": 0}, "minimum"), ({"rule": "别的规定"}, "/rule")):
+        with pytest.raises(InvalidInput, match=error):
+            desk.act(number, "extend_limit", **details)
+    assert desk.act(number, "extend_limit")["due"]["statutory_on"] == "2026-03-19"
+    assert desk.act(shorter, "extend_limit", days=1)["due"]["statutory_on"] == "2026-03-17"
+    notice = desk.read_notice(number)
+    assert "依照《市场主体登记管理条例》第十九条，经本机关负责人批准，办理期限延长3个工作日" in notice
+    assert "行政许可法" not in notice
+
+
+@pytest.mark.parametrize("item", ["food", "rent"])
+def test_without_a_rule_the_supervisor_enters_the_days_and_the_rule(desk, item):
+    number = desk.accept(item)
+    before = desk.last_days(number)
+    with pytest.raises(InvalidInput) as refused:
+        desk.act(number, "extend_limit")
+    assert [fault["pointer"] for fault in refused.value.faults] == ["/days", "/rule"]
+
+    def post(days, rule):
+        posted = {"action": "extend_limit", "_version": "2", "sure": "yes", "extend_limit.reason": REASON}
+        posted |= {"extend_limit.days": days, "extend_limit.rule": rule}
+        return desk.client.post(f"/cases/{number}/actions", data=posted, headers=CHINESE)
+
+    page = post("五", "《某某条例》第八条")
+    assert page.status_code == 422
+    for kept in ('href="#days"', 'value="五"', 'value="《某某条例》第八条"', REASON):
+        assert kept in page.text
+    assert 'href="#rule"' in post("5", "").text
+    assert desk.last_days(number) == before
+    assert post("５", "《某某条例》第八条").status_code == 303
+    assert desk.last_days(number)[0] == "2026-03-16"
+    assert "依照《某某条例》第八条，经本机关负责人批准，办理期限延长5个工作日" in desk.read_notice(number)
+    assert "某某条例" not in str(desk.history(number))
 
 
 def test_an_extension_after_the_promised_day_names_the_new_last_day(desk):
@@ -132,10 +171,10 @@ def test_only_a_supervisor_of_the_department_extends_and_only_with_a_reason(desk
     assert desk.act(number, "extend_limit")["due"]["is_extended"]
 
 
-def test_it_is_for_a_running_licence_once_and_before_its_statutory_limit_has_passed(desk):
+def test_it_is_for_a_running_case_once_and_before_its_statutory_limit_has_passed(desk):
     suspended, late = desk.accept(), desk.accept()
     desk.act(suspended, "suspend", reason="hearing")
-    refused = [desk.accept("rent"), desk.apply("stall"), desk.extend(), suspended]
+    refused = [desk.apply("stall"), desk.extend(), suspended]
     for number in refused:
         assert not desk.is_offered(number)
         with pytest.raises(ActionNotAllowed):

@@ -24,7 +24,7 @@ from tests.support.checks.case_packages import open_package
 from tests.support.gateway.city import make_city, named
 from tests.support.gateway.fakes import bearer
 
-ITEMS = [service("stall", name="摊位设置许可", kind="licence")]
+ITEMS = [service("stall", name="摊位设置许可", kind="licence", statutory_days=20)]
 
 
 class SealService:

@@ -1,5 +1,4 @@
-"""Extending the time limit for a licence, once and by ten working days (Administrative Licensing Law, articles 42 and
-82)."""
+"""Extending the time limit of a case once, as far as the rule of its service allows (`extension_terms`)."""
 
 from __future__ import annotations
 
@@ -8,6 +7,7 @@ from typing import Final
 
 from onehall.contracts import events
 from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault
 from onehall.contracts.events.limits import EXTENSION
 from services.cases.rules.workflow import deadlines
 from services.cases.rules.workflow.action_context import ActionContext
@@ -28,12 +28,30 @@ class ExtendLimit(Action):
 
     def is_possible(self, case: Case, actor: Actor, procedure: Procedure) -> bool:
         """A limit cannot pass while the clock is stopped, and a notice could name no last day."""
-        if case.kind != "licence" or case.is_extended:
+        if case.is_extended:
             return False
         return case.clock_from is not None and not case.is_beyond_statute
 
+    def check(self, context: ActionContext) -> list[Fault]:
+        terms = context.procedure.extension_terms
+        days = context.details.days
+        errors = []
+        if days is None:
+            if not terms.is_settled:
+                errors.append(Fault(pointer="/days", rule="required", value=True))
+        elif days < 1:
+            errors.append(Fault(pointer="/days", rule="minimum", value=1))
+        elif days > terms.max_days:
+            errors.append(Fault(pointer="/days", rule="maximum", value=terms.max_days))
+        if terms.is_settled and context.details.rule:
+            errors.append(Fault(pointer="/rule", rule="additionalProperties", value=False))
+        if not terms.is_settled and not context.details.rule:
+            errors.append(Fault(pointer="/rule", rule="required", value=True))
+        return errors
+
     def effect(self, context: ActionContext, moved: Case) -> Fields:
-        return deadlines.extended(moved, context.procedure, context.calendar, context.at)
+        extension = context.procedure.extension_terms.choose(context.details.days, context.details.rule)
+        return deadlines.extended(moved, extension.days, context.procedure, context.calendar, context.at)
 
     def event_fields(self, context: ActionContext, moved: Case) -> Fields:
         fields: Fields = {"moved_by": EXTENSION}
@@ -46,6 +64,13 @@ class ExtendLimit(Action):
 
 RULES: Final[tuple[Action, ...]] = (
     ExtendLimit(
-        EXTEND_LIMIT, (OFFICER,), (events.CaseLimitMoved,), at=EITHER, is_work=False, needs_note=True, is_adverse=True
+        EXTEND_LIMIT,
+        (OFFICER,),
+        (events.CaseLimitMoved,),
+        details=("days", "rule"),
+        at=EITHER,
+        is_work=False,
+        needs_note=True,
+        is_adverse=True,
     ),
 )

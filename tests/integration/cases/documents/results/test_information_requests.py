@@ -53,7 +53,7 @@ def test_the_ground_of_a_refusal_decides_whether_a_review_comes_first(office, it
     unanswered = refuse(office, secret, {})
     assert (unanswered.status_code, translate("rule.withholdingNeeded") in unanswered.text) == (422, True)
     assert refuse(office, secret, {"withholding.refused": "third-party"}).status_code == 303
-    assert refuse(office, missing, {"withholding.refused": "not-held"}).status_code == 303
+    assert refuse(office, missing, {"withholding.refused": "not-existing"}).status_code == 303
     assert office.printed(secret)["title"] == TITLE
     assert "不予公开：涉及第三方商业秘密" in office.printed(secret)["lines"][0]
     remedy = read_remedy(office, secret)
@@ -171,3 +171,16 @@ def test_a_document_of_an_earlier_release_keeps_its_wording():
 def test_what_an_office_publishes_anyway_is_no_request():
     assert not is_named_as_information_request("省供销合作联社政府信息公开指南")
     assert not is_named_as_information_request("信息公开年报查阅")
+
+
+def test_the_officer_chooses_one_answer_and_clients_may_still_send_joined_ones(office):
+    number = office.apply("imported")
+    page = refuse(office, number, {}).text
+    for answer in ("not-existing", "other-office", "repeated", "special-law", "needs-processing"):
+        assert f'value="{answer}"' in page
+    assert ("not-held" in page, "not-processed" in page) == (False, False)
+    assert refuse(office, number, {"withholding.refused": "other-office"}).status_code == 303
+    assert office.printed(number)["lines"][0].endswith("该信息不属于本机关负责公开（第三十六条第五项）。")
+    for joined in ("not-held", "not-processed"):
+        decided = office.act(office.apply("imported"), "accept_and_refuse", note="无法提供", withholding=joined)
+        assert decided["decision"] == "refused"
