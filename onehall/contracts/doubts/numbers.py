@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from onehall.contracts.doubts.doubt import Doubt
+from onehall.contracts.invoice_codes import find_code_question, find_columns
 from onehall.contracts.questions import Condition, cell_key, decimals, kind_of
 from onehall.contracts.telephones import telephone
 from onehall.contracts.typed import bank_card
@@ -51,9 +52,22 @@ def find_counted_twice(item: Mapping[str, Any], answers: Mapping[str, Any]) -> I
         seen: dict[tuple[str, ...], str] = {}
         for row in answers.get(columns[0][0], ()) if columns else ():
             keys = [cell_key(group, row, column) for group, column in columns]
-            values = tuple(re.sub(r"[\s-]", "", str(answers.get(key, ""))).upper() for key in keys)
-            if any(values) and (first := seen.setdefault(values, keys[-1])) != keys[-1]:
+            values = tuple(_compact(answers.get(key, "")) for key in keys)
+            code = _compact(_find_code(item, answers, columns[-1], row))
+            if any(values) and (first := seen.setdefault((*values, code), keys[-1])) != keys[-1]:
                 yield Doubt(keys[-1], "same-answer", first)
+
+
+def _compact(answer: object) -> str:
+    return re.sub(r"[\s-]", "", str(answer)).upper()
+
+
+def _find_code(item: Mapping[str, Any], answers: Mapping[str, Any], path: list[str], row: str) -> object:
+    group, column = path
+    code_column = find_code_question(find_columns(item, group), column)
+    if code_column is None:
+        return ""
+    return answers.get(cell_key(group, row, code_column), "")
 
 
 def _telephone(name: str, answer: object) -> Iterator[Doubt]:

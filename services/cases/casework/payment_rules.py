@@ -112,7 +112,7 @@ def _identify_by_form(subject: Subject, applicant: str) -> set[str]:
     """Nobody has said who is paid for. Any number in the form may be theirs, or a spouse's, so all must be the same."""
     own = domain.list_numbers(list_own_questions(subject.item), subject.answers)
     others = domain.list_numbers(list_other_questions(subject.item), subject.answers)
-    others += domain.list_row_numbers(subject.answers)
+    others += domain.list_row_numbers(subject.item.description, subject.answers)
     # twins, or the employees of one company, may differ only in their names
     person = subject.person
     names = [name_key(person.name)] if person and person != subject.form_applicant else []

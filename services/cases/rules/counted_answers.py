@@ -9,8 +9,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
 from chassis.domain.question_kinds import get_kind
-from onehall.contracts.questions import Form
+from onehall.contracts.invoice_codes import find_code_question
+from onehall.contracts.questions import MAX_ROWS, Form, Question, kind_of
 from onehall.contracts.questions.decimals import EXACT, number_of
+from services.cases.rules import invoice_identity
+from services.cases.rules.invoice_identity import Invoice
 
 COUNTS_ONCE: Final = "countsOnce"
 _AROUND_NUMBER: Final = re.compile(
@@ -32,18 +35,67 @@ def find_repeated_cells(
             continue
         group = form.questions[names[0][0]]
         columns = [group.columns[column] for _, column in names]
-        seen: dict[tuple[str, ...], list[int]] = {}
-        for index, row in enumerate(rows):
-            if not isinstance(row, dict):
-                continue
-            key = tuple(normalize_counted(row.get(column.name), column.schema) for column in columns)
-            if not any(key):
-                continue
-            for earlier in seen.setdefault(key, []):
-                if not any(_are_split_differently(row.get(c.name), rows[earlier].get(c.name)) for c in columns):
-                    yield [group.name, index, columns[-1].name], earlier + 1
-                    break
-            seen[key].append(index)
+        if len(columns) == 1 and may_have_code(columns[0].schema):
+            repeats = _find_repeated_invoices(group, columns[0], rows)
+        else:
+            repeats = _find_equal_rows(columns, rows)
+        for index, earlier in repeats:
+            yield [group.name, index, columns[-1].name], earlier + 1
+
+
+def _find_equal_rows(columns: Sequence[Question], rows: Sequence[Any]) -> Iterator[tuple[int, int]]:
+    seen: dict[tuple[str, ...], list[int]] = {}
+    for index, row in enumerate(rows):
+        if not isinstance(row, dict):
+            continue
+        key = tuple(normalize_counted(row.get(column.name), column.schema) for column in columns)
+        if not any(key):
+            continue
+        for earlier in seen.setdefault(key, []):
+            if not any(_are_split_differently(row.get(c.name), rows[earlier].get(c.name)) for c in columns):
+                yield index, earlier
+                break
+        seen[key].append(index)
+
+
+def _find_repeated_invoices(group: Question, column: Question, rows: Sequence[Any]) -> Iterator[tuple[int, int]]:
+    code_column = find_code_question(group.schema["items"]["properties"], column.name)
+    seen: dict[str, list[tuple[int, Invoice]]] = {}
+    for index, row in enumerate(rows[:MAX_ROWS]):
+        if not isinstance(row, dict):
+            continue
+        answer = row.get(column.name)
+        readings = read_invoice(answer, row.get(code_column))
+        repeated = []
+        for invoice in readings:
+            for earlier, other in seen.get(invoice.number, ()):
+                if invoice.may_be(other) and not _are_split_differently(answer, rows[earlier].get(column.name)):
+                    repeated.append(earlier)
+        if repeated:
+            yield index, min(repeated)
+        for invoice in readings:
+            seen.setdefault(invoice.number, []).append((index, invoice))
+
+
+def may_have_code(field: Mapping[str, Any]) -> bool:
+    """Return whether the answers to a question can be the number of an invoice."""
+    return (
+        kind_of(field) != "id-number" and not get_kind(field.get("x-kind")).is_decimal and field.get("type") != "array"
+    )
+
+
+def read_invoice(answer: object, code_answer: object) -> list[Invoice]:
+    """Return the readings of an invoice (`invoice_identity`). `code_answer` is from the code's own question."""
+    number = normalize_answer(answer)
+    if not number:
+        return []
+    readings = [Invoice(number, invoice_identity.read_code(code_answer))]
+    if readings[0].code:
+        # another claim may have both in one field
+        readings.append(Invoice(normalize_answer(f"{code_answer} {answer}")))
+    if isinstance(answer, str):
+        readings += invoice_identity.split_code(answer)
+    return list(dict.fromkeys(readings))
 
 
 def _are_split_differently(one: object, other: object) -> bool:

@@ -76,7 +76,10 @@ def _hash_rule(item: ServiceItem) -> str:
 
 
 def _list_texts(item: ServiceItem, answers: Mapping[str, Any]) -> list[str]:
-    return [counted.text for counted in domain.counted_in(item.description, answers)]
+    texts = []
+    for counted in domain.counted_in(item.description, answers):
+        texts += counted.list_stored_texts()
+    return texts
 
 
 def _list_claimed_texts(
@@ -93,5 +96,6 @@ def _list_claimed_texts(
             filed = VERSIONS.get(session, catalogue, item.code, form.item_version)
             counted = domain.counted_in(filed.description, subject.answers)
             series = domain.list_invoice_series(item.description)
-            texts += [invoice.text for invoice in domain.restate_invoices(counted, series)]
+            for invoice in domain.restate_invoices(counted, series):
+                texts += invoice.list_stored_texts()
     return list(dict.fromkeys(texts))

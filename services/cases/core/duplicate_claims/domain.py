@@ -11,14 +11,18 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from chassis.domain.question_kinds import REPLACED_BY
+from onehall.contracts.invoice_codes import find_code_question
 from onehall.contracts.questions import MAX_ROWS, cell_key, kind_of
-from services.cases.rules.counted_answers import normalize_counted
+from services.cases.rules.counted_answers import may_have_code, normalize_counted, read_invoice
+from services.cases.rules.invoice_identity import is_code_and_number
 
-_TEXT_VERSION: Final = 3
+_TEXT_VERSION: Final = 4
 """The version of `Counted.text`. Raise it whenever this module or `rules.counted_answers` makes another text of the
 same answers: older cases are then read again."""
 _SEPARATOR: Final = re.compile("[,，、;；和及\n]")
 _MIN_NUMBER_LENGTH: Final = 6
+_BEFORE_CODE: Final = "\1"
+_ANY_CODE: Final = "*"
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,15 +35,60 @@ class Counted:
     is_invoice: bool = False
     """They identify something other than a person."""
 
+    def list_stored_texts(self) -> list[str]:
+        """Hashes can only be tested for equality. So an invoice with a code is also stored as "with any code"."""
+        number, _, code = self.text.partition(_BEFORE_CODE)
+        if code:
+            return [self.text, number + _BEFORE_CODE + _ANY_CODE]
+        return [self.text]
+
+    def list_searched_texts(self) -> list[str]:
+        """Return the stored texts of the same answers: equal numbers match, unless both have codes that differ."""
+        number, _, code = self.text.partition(_BEFORE_CODE)
+        if code:
+            return [self.text, number]
+        if self.is_invoice:
+            return [self.text, number + _BEFORE_CODE + _ANY_CODE]
+        return [self.text]
+
 
 def counted_in(item: Mapping[str, Any], form: Mapping[str, Any]) -> Iterator[Counted]:
     """Yield the answers in a form that count only once. `item` is the description of the service item."""
     for each in item.get("counts_once", ()):
         what = _name_series(item, each)
         for answers in (*_by_row(each["answers"], form), *_by_listed_number(item, each["answers"], form)):
-            values = [normalize_counted(answer, _field_of(item, key)) for key, answer in answers.items()]
-            if any(values):
-                yield Counted(tuple(answers), "\0".join((what, *values)), _is_invoice(item, each))
+            for text in _list_texts(item, answers, form):
+                yield Counted(tuple(answers), f"{what}\0{text}", _is_invoice(item, each))
+
+
+def _list_texts(item: Mapping[str, Any], answers: Mapping[str, Any], form: Mapping[str, Any]) -> list[str]:
+    """An invoice has a text for each of its readings."""
+    key = next(iter(answers))
+    if len(answers) > 1 or not may_have_code(_field_of(item, key)):
+        values = [normalize_counted(answer, _field_of(item, name)) for name, answer in answers.items()]
+        return ["\0".join(values)] if any(values) else []
+    texts = []
+    for invoice in read_invoice(answers[key], _find_code(item, key, form)):
+        if invoice.code:
+            texts.append(invoice.number + _BEFORE_CODE + invoice.code)
+        else:
+            texts.append(invoice.number)
+    return texts
+
+
+def _find_code(item: Mapping[str, Any], key: str, form: Mapping[str, Any]) -> object:
+    """Return the answer to the question for the code of the invoice whose number has this key, if there is one."""
+    name, *cell = key.split("-")
+    fields = item.get("form", {}).get("properties", {})
+    if not cell:
+        return form.get(find_code_question(fields, name) or "")
+    code_column = find_code_question(fields[name]["items"]["properties"], cell[-1])
+    if code_column is None:
+        return None
+    for row in form[name][:MAX_ROWS]:
+        if isinstance(row, dict) and cell_key(name, row.get("id", ""), cell[-1]) == key:
+            return row.get(code_column)
+    return None
 
 
 def list_invoice_series(item: Mapping[str, Any]) -> dict[str, int]:
@@ -122,10 +171,21 @@ def _split_numbers(text: str) -> list[str]:
     for part in _SEPARATOR.split(text):
         words = part.replace("/", " ").split()
         long_words = [word for word in words if len(word) >= _MIN_NUMBER_LENGTH]
-        numbers += long_words
+        numbers += _join_codes(long_words)
         if long_words != words:
             numbers.append(part)
     return [number for number in numbers if any(map(str.isdigit, number))]
+
+
+def _join_codes(words: Sequence[str]) -> list[str]:
+    """On its own, a code would match every other invoice of its batch."""
+    invoices: list[str] = []
+    for word in words:
+        if invoices and is_code_and_number(invoices[-1], word):
+            invoices[-1] += f" {word}"
+        else:
+            invoices.append(word)
+    return invoices
 
 
 def _field_of(item: Mapping[str, Any], key: str) -> Mapping[str, Any]:

@@ -71,7 +71,11 @@ def find_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[R
 
 def list_invoices(tx: Transaction, code: str, form: Mapping[str, Any]) -> list[str]:
     """Return the texts under which any service may have counted the invoices in this form."""
-    return [counted.text for counted in _counted_in(tx, code, form) if counted.is_invoice]
+    texts = []
+    for counted in _counted_in(tx, code, form):
+        if counted.is_invoice:
+            texts += counted.list_searched_texts()
+    return texts
 
 
 def select_compared(tx: Transaction, case: Case, form: Mapping[str, Any], others: Sequence[Holding]) -> set[str]:
@@ -153,7 +157,7 @@ def _counted_in_typed(tx: Transaction, item: ServiceItem, form: Mapping[str, Any
         if tx.catalogue.counts_once(part.item):
             description = tx.catalogue.get(part.item).description
             for each in _counted_in(tx, part.item, part.form_of(form, description["form"])):
-                yield Counted(tuple(part.fields.get(name, name) for name in each.answers), each.text)
+                yield Counted(tuple(part.fields.get(name, name) for name in each.answers), each.text, each.is_invoice)
 
 
 def find_repeated(tx: Transaction, cases: Sequence[Case]) -> dict[str, list[dict[str, Any]]]:
@@ -180,7 +184,12 @@ def _is_other(one: Duplicate, case: Case) -> bool:
 
 
 def _by_hash(tx: Transaction, counted: Iterable[Counted]) -> dict[str, tuple[str, ...]]:
-    return {name: each.answers for each in counted for name in tx.ciphers.answers.hashes(each.text)}
+    keys_by_hash = {}
+    for answers in counted:
+        for text in answers.list_searched_texts():
+            for hashed in tx.ciphers.answers.hashes(text):
+                keys_by_hash[hashed] = answers.answers
+    return keys_by_hash
 
 
 def _find(

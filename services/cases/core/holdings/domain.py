@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from chassis.domain.name_comparison import name_key
 from onehall.contracts import id_numbers, identity_documents
+from onehall.contracts.invoice_codes import find_columns, list_invoice_questions
 from services.cases.core.for_whom.domain import ConcernedPerson
 
 _FIRST_GENERATION: Final = re.compile("[0-9]{15}")
@@ -130,15 +131,19 @@ def list_id_numbers(people: Iterable[ConcernedPerson]) -> list[str]:
     return list(filter(None, (normalize_number(person.id_number) for person in people)))
 
 
-def list_row_numbers(answers: Mapping[str, Any]) -> list[str]:
-    """Return the ID numbers in all tables. Every cell is tried, because a column for them is often a plain text."""
+def list_row_numbers(item: Mapping[str, Any], answers: Mapping[str, Any]) -> list[str]:
+    """Return the ID numbers in all tables. Plain texts are tried too, because a column for them often is one.
+
+    An invoice's cells are left out: its code has the eight digits of a Taiwan resident's permit.
+    """
     numbers = []
-    for answer in answers.values():
+    for name, answer in answers.items():
         if not isinstance(answer, list):
             continue
+        of_invoice = list_invoice_questions(find_columns(item, name))
         for row in answer:
             if isinstance(row, dict):
-                numbers += _list_documents(row.values())
+                numbers += _list_documents(cell for column, cell in row.items() if column not in of_invoice)
     return numbers
 
 

@@ -210,7 +210,7 @@ def _list_mentioned(catalogue: Catalogue, subject: Subject) -> list[str]:
     scope = find_scope(catalogue, subject.item.code)
     if not scope.compares_payments:
         return []
-    numbers = domain.list_row_numbers(subject.answers)
+    numbers = domain.list_row_numbers(subject.item.description, subject.answers)
     if scope.is_unknown:
         numbers += domain.list_numbers(list_other_questions(subject.item), subject.answers)
     return numbers

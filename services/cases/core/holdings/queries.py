@@ -66,7 +66,7 @@ def find_holder(tx: Transaction, case: Case, subject: Subject, *, pays: bool = F
         paid_for=tuple(paid_for),
         concerned_numbers=tuple(domain.list_id_numbers(subject.list_others())),
         approved_for=tuple(approved_for),
-        row_numbers=tuple(domain.list_row_numbers(answers)) if scope.compares_payments else (),
+        row_numbers=tuple(domain.list_row_numbers(item.description, answers)) if scope.compares_payments else (),
         bank_account=subject.account.number if subject.account else None,
     )
 

@@ -2,6 +2,7 @@
 
 import csv
 import io
+import secrets
 from dataclasses import replace
 
 import pytest
@@ -12,10 +13,12 @@ from services.cases.catalogue.additions import store as additions
 from services.cases.catalogue.additions.model import Additions
 from services.cases.catalogue.form_library import load_library
 from services.cases.catalogue.source import compiler, publishing
+from services.cases.core.duplicate_claims import commands as duplicate_commands
 from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.diagnostics import undeclared_payments
 from services.cases.documents.for_whom.question import find_question
 from services.cases.item_editing.linking import commands
+from services.cases.rules import invoice_identity
 from tests.support.cases.additions import Department
 from tests.support.cases.linking import OPERATOR, PERSON, guide
 from tests.support.factories.encryption_keys import CIPHERS
@@ -175,6 +178,54 @@ def test_the_medical_form_compares_invoices_from_its_table_and_from_a_released_c
     for client in ("web", "city-app"):
         with pytest.raises(InvalidInput, match="/form/invoices"):
             claim(city, "medical", client)
+
+
+def coded_row(number, code, row_id="r1"):
+    return {"id": row_id, "number": number, "code": code}
+
+
+@pytest.mark.parametrize(
+    "spelling",
+    ["51060126 {}", "51060126-{}", "51060126{}", "票据代码：51060126 票据号码：{}", "票据号码{}（代码51060126）"],
+)
+def test_a_paid_invoice_is_recognised_with_and_without_its_code(city, spelling):
+    city.confirm("medical")
+    bare, coded = (f"00{secrets.randbelow(9 * 10**7) + 10**7}" for _ in range(2))
+    first, _ = claim(city, "medical", invoices=table(bare))
+    assert claim(city, "medical", invoices=table(spelling.format(bare)))[1] == [f"repeat:{first}"]
+    first, warnings = claim(city, "medical", invoices=table(spelling.format(coded)))
+    assert warnings == []
+    assert claim(city, "medical", invoices=[coded_row(coded, "51060226")])[1] == []
+    assert claim(city, "medical", invoices=[coded_row(coded, "51060126")])[1] == [f"repeat:{first}"]
+    assert f"repeat:{first}" in claim(city, "medical", invoices=[coded_row(coded, "无")])[1]
+
+
+def test_two_invoices_may_share_a_number_if_their_codes_differ(city):
+    city.confirm("medical")
+    for code in ("51060126", "", "无"):
+        with pytest.raises(InvalidInput, match="countsOnce"):
+            claim(city, "medical", invoices=[coded_row("0091000001", "51060126"), coded_row("0091000001", code, "r2")])
+    both = [coded_row("0091000001", "51060126"), coded_row("0091000001", "51060226", "r2")]
+    assert claim(city, "medical", invoices=both)[1] == []
+    assert claim(city, "medical", invoices=table("51060126 0091000002", "51060226 0091000002"))[1] == []
+
+
+def test_a_code_in_a_text_of_invoice_numbers_is_no_invoice(city):
+    city.confirm("medical")
+    first, _ = claim(city, "medical", "city-app", invoice_numbers="51060126 0092000001")
+    assert claim(city, "medical", "city-app", invoice_numbers="51060126 0092000002")[1] == []
+    assert claim(city, "medical", invoices=table("0092000001"))[1] == [f"repeat:{first}"]
+
+
+def test_invoices_that_were_stored_as_one_number_are_read_again(city, monkeypatch):
+    city.confirm("medical")
+    with monkeypatch.context() as older_release:
+        older_release.setattr(invoice_identity, "split_code", lambda _: [])
+        older_release.setattr(duplicate_commands, "_hash_rule", lambda _: "earlier")
+        first, _ = claim(city, "medical", invoices=table("51060126 0093000001"))
+    city.refresh()
+    backfill_hashes(city.database, city.catalogue, CIPHERS)
+    assert claim(city, "medical", invoices=table("0093000001"))[1] == [f"repeat:{first}"]
 
 
 def test_a_year_in_a_text_of_invoice_numbers_is_no_invoice(city):

@@ -20,6 +20,7 @@ asks:
     max: 50
     rows:
       number: {title: {zh-Hans: 票据号码, en: Invoice number}, max: 40, example: "0012345678"}
+      code: {title: {zh-Hans: 票据代码, en: Invoice code}, max: 20, optional: true, schema: {x-code-of: number}}
     # Copies of the template `medical-reimbursement` count their invoices under the same word.
     counts_once: {column: number, shared_as: reimbursement-notice}
   invoice_numbers:
