@@ -139,7 +139,7 @@ async def take_sms_receipts(request: Request, provider: str, secret: str) -> Res
 @router.post("/sms/{provider}/{secret}/replies")
 async def take_sms_replies(request: Request, provider: str, secret: str) -> Response:
     """Receive people's replies to text messages from a provider. A score rates the case of the last invitation. Other
-    texts are answered, and are not stored.
+    texts are answered, and become messages to the department of that case.
 
     After an error, the provider posts all replies again. Replies that have already rated a case then rate nothing.
     """

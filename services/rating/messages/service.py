@@ -14,13 +14,14 @@ from onehall.contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets.domain import MESSAGE, OVERDUE, require_text
-from services.rating.messages import actions, name_review, queries, submission
+from services.rating.messages import actions, invitation_replies, name_review, queries, submission
 from services.rating.messages.events import emit_escalated
 
 
 class MessageEntrypoints(RatingBase):
     write_message = rpc_in_transaction(submission.write_message)
     write_at_counter = rpc_in_transaction(submission.write_at_counter)
+    write_reply = rpc_in_transaction(invitation_replies.write_reply)
     # "standing": the current status
     list_message_standing = rpc_in_transaction(queries.list_statuses)
     list_own_messages = rpc_in_transaction(queries.list_own_messages)

@@ -7,7 +7,7 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from datetime import timedelta
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from chassis.db import rate_limits
 from chassis.db.database import Session
@@ -32,6 +32,12 @@ WRITING: Final = Rule("messages", 10, timedelta(minutes=6))
 """The rate limit for messages and further questions of one person: ten at once, and then ten in an hour."""
 
 _MAX_KEY: Final = 255
+
+
+class SavedMessage(NamedTuple):
+    id: str
+    new_ticket: Ticket | None
+    """None if an earlier request with the same key has saved the message."""
 
 
 def write_message(
@@ -75,17 +81,32 @@ def _write(
     case: Mapping[str, Any] | None,
     key: object,
 ) -> str:
-    """Save a new message of this `writer`, and return its id."""
-    written, sent = domain.require_written(message), require_pictures(message.get("pictures"))
+    """Save a new message of this `writer`, confirm it to them, and return its id."""
     if case is not None and case.get("applicant") != writer:
         raise NotFound("case", case.get("number"))
+    saved = save_message(tx, writer, message, competent, case, key)
+    if saved.new_ticket is not None:
+        emit(tx, saved.new_ticket, MessageReceived)
+    return saved.id
+
+
+def save_message(
+    tx: Transaction,
+    writer: str,
+    message: Mapping[str, Any],
+    competent: Mapping[str, Any] | None,
+    case: Mapping[str, Any] | None,
+    key: object,
+) -> SavedMessage:
+    """The caller has checked that the `writer` may write about the `case`."""
+    written, sent = domain.require_written(message), require_pictures(message.get("pictures"))
     request = _digest(written, case, message.get("department"), sent)
     request_key = _key_of(writer, key)
     known = store.find_repeated(tx, request_key) if request_key else None
     if known is not None:
         if known[1] != request:
             raise IdempotencyKeyReused(key)
-        return known[0]
+        return SavedMessage(known[0], None)
     enforce_rate_limit(tx, writer)
     chosen = tx.settings.message_department
     is_sorted = case is not None or (competent is not None and not competent.get("is_front_office"))
@@ -116,8 +137,7 @@ def _write(
         added = replace(added, publication=PRIVATE, is_objection=True, is_restricted=is_restricted)
     store.add(tx, added, request_key, request)
     pictures.use(tx, begun, sent)
-    emit(tx, begun, MessageReceived)
-    return begun.id
+    return SavedMessage(begun.id, begun)
 
 
 def enforce_rate_limit(tx: Transaction, writer: str) -> None:

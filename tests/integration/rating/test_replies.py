@@ -13,6 +13,10 @@ from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.people.persons.sender_lookup import find_sender
 from services.notify.rating_invitation_lookup import answer_reply, find_invitation
+from services.rating.messages.invitation_replies import write_reply
+from services.rating.messages.queries import get_message
+from tests.support.rating.encounters import MORNING, Case
+from tests.support.rating.transactions import rating_transaction
 
 API_CLIENT = Actor("onehall", "onehall", scopes=("contacts",))
 
@@ -100,3 +104,28 @@ def test_a_reply_that_the_provider_posts_again_is_answered_once(invite):
     add("first", timedelta(hours=2))
     add("second", timedelta(hours=1))
     assert [answer(is_digit=True), answer(is_digit=True)] == [["second"], ["second"]]
+
+
+def test_an_unclear_reply_is_a_message_to_the_department_until_the_case_is_rated(rating_database):
+    case = Case(rating_database, department=f"department-{uuid.uuid4()}")
+    officer = Actor("dan", "web", roles=("officer",), department=case.facts["department"])
+
+    def reply(words, actor=API_CLIENT):
+        with rating_database.transaction() as session:
+            tx = rating_transaction(session, actor, MORNING)
+            write_reply(tx, case.shown(is_by_code=True), case.citizen.subject, words, words)
+
+    for words in ("3天了还没有消息", "3天了还没有消息", "有人吗"):
+        reply(words)
+    with pytest.raises(NotPermitted):
+        reply("冒名", case.citizen)
+    case.rate(None)
+    reply("谢谢")
+    with rating_database.transaction() as session:
+        about = text("SELECT id FROM matters WHERE number = :number AND kind = 'message'")
+        ids = session.execute(about, {"number": case.number}).scalars().all()
+        read = [get_message(rating_transaction(session, officer, MORNING), message) for message in ids]
+        confirmed = text("SELECT count(*) FROM outbox WHERE strpos(body, :id) > 0")
+        confirmations = sum(session.execute(confirmed, {"id": message}).scalar_one() for message in ids)
+    assert (len(read), confirmations) == (2, 1)
+    assert "3天了还没有消息" in str(read)

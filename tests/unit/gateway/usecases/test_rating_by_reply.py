@@ -6,7 +6,7 @@ import time
 import pytest
 
 from gateway.usecases.reply_scores import ScoredReply, read_score
-from onehall.contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable
+from onehall.contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable, TooManyAttempts
 from tests.support.gateway.fakes import SHOWN, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.wechat import SAFE_MODE, message, post_message, reply_text
 
@@ -25,6 +25,7 @@ def rpc():
             "identity.find_sender": WANG,
             "notify.find_invitation": NUMBER,
             "notify.answer_reply": None,
+            "rating.write_reply": None,
             "cases.list_standing": {NUMBER: {"status": "closed", "progress_code": CODE}},
             "cases.get_encounters_by_code": SHOWN,
             "rating.rate_encounter": {"is_anonymous": False},
@@ -78,6 +79,11 @@ def test_only_identity_receives_the_phone_number(rpc):
         ("一分，态度太差", 1, "态度太差"),
         ("回复5", 5, None),
         ("回覆：2 不满意", 2, "不满意"),
+        ("1分，一点都不满意，谢谢", 1, "一点都不满意，谢谢"),
+        ("2，等了3天", 2, "等了3天"),
+        ("1 窗口没有人", 1, "窗口没有人"),
+        ("不满意，来回折腾", 2, "来回折腾"),
+        ("Very dissatisfied, nobody came", 1, "nobody came"),
         ("5👍", 5, "👍"),
         ("5非常好", 5, "非常好"),
         ("1非常不满意", 1, "非常不满意"),
@@ -108,6 +114,10 @@ def test_a_score_counts_if_its_words_agree(text, score, comment):
             "2万元还没到账，太慢",
             "1分，非常好",
             "1👍",
+            "1，谢谢",
+            "1、材料清单在哪里",
+            "满意，就是太慢",
+            "不满意，1分",
             "一般",
             "一直没办好，太慢",
         ),
@@ -130,6 +140,16 @@ def test_a_reply_that_is_not_counted_is_answered(rpc):
     reply(rpc, "tencent", TENCENT)
     asked = (WANG, "tencent", "2027-01-01T00:00:00+00:00")
     assert rpc.of("notify.answer_reply") == [(*asked, False), (*asked, True)]
+
+
+def test_words_without_a_score_go_to_the_department_under_one_key(rpc):
+    for text in ("3天了还没有消息", "3天了还没有消息", "6", "1分，态度太差"):
+        reply(rpc, "tencent", TENCENT | {"text": text})
+    first, posted_again = rpc.of("rating.write_reply")
+    assert first == posted_again
+    assert first[:3] == (SHOWN, WANG, "3天了还没有消息")
+    rpc.answers["rating.write_reply"] = TooManyAttempts(60)
+    assert reply(rpc, "tencent", TENCENT | {"text": "有人吗"}).status_code == 200
 
 
 @pytest.mark.parametrize("text", ["", "TD", "ｔｄ。", "退订", "我要退訂", "R", "STOP"])
