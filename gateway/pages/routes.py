@@ -126,6 +126,7 @@ from gateway.pages.feedback import (
     rectifications,
     venue_figures,
     venue_management,
+    venue_settings,
     xlsx_exports,
 )
 from gateway.pages.filing import (
@@ -367,6 +368,7 @@ _add(bulk_blank_forms.router)
 _add(guide_import.router)
 _add(venue_figures.router)
 _add(venue_management.router)
+_add(venue_settings.router)
 _add(published_venues.router)
 for prefix in ("", KIOSK_CHANNEL.base):
     _add(read_answer.router, prefix)

@@ -38,7 +38,9 @@ class OfficeObjects:
         self._callers, self._hook, self._register = callers, hook, register
 
     def place(self) -> Parameters:
-        return {"place": _last_segment(self._post("officer", "/department/places", region="511602", **NAMES))}
+        return {
+            "place": _last_segment(self._post("officer", "/department/places", region="511602", sure="yes", **NAMES))
+        }
 
     def bulletin(self) -> Parameters:
         """Make the draft of a bulletin, with a file."""

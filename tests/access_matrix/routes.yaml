@@ -459,6 +459,9 @@ routes:
   GET /department/places/{place}: {names: place}
   GET /department/places/{place}/publication: {names: place, may: officers}
   POST /department/places/{place}/publication: {names: place, may: officers}
+  POST /department/places/{place}/publication/name: {names: place, may: officers}
+  GET /department/places/{place}/merge: {names: place, may: officers}
+  POST /department/places/{place}/merge: {names: place, may: officers}
   GET /department/places/{place}/remove: {names: place, may: officers}
   POST /department/places/{place}/remove: {names: place, may: officers, once: true}
   GET /department/bulletins/{bulletin}: {names: bulletin}

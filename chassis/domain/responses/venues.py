@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Final, TypedDict
+from typing import Final, NotRequired, TypedDict
 
 KINDS: Final = ("clinic", "care-home")
 MAX_NAME: Final = 100
 MAX_IMPORTED: Final = 500
-MAX_LISTED: Final = 1_000
+MAX_ADDRESS: Final = 200
+MAX_CHANGED: Final = 1_000
+ANOTHER_PLACE: Final = "another"
 
 
 class PlaceName(TypedDict):
@@ -15,16 +17,46 @@ class PlaceName(TypedDict):
     name: dict[str, str]
 
 
-class NewPlace(TypedDict):
+class PlaceAddress(TypedDict, total=False):
+    township_name: str
+    address: str
+
+
+class NewPlace(PlaceAddress):
     name: dict[str, str]
     region: str
     kind: str | None
+    same_as: NotRequired[str]
+    """The officer's answer about a row that resembles existing places: the id of one, or `ANOTHER_PLACE`."""
+
+
+class OwnPlace(PlaceName):
+    region: str
+    township_name: str
+    address: str
+    location: dict[str, str]
+    """The district, the hall and the address in one text, by language."""
+    kind: str | None
+    is_published: bool
+
+
+class ProposedPlace(TypedDict):
+    id: str | None
+    """None if the place was not added, because there are `similar` ones."""
+    similar: list[OwnPlace]
+
+
+class SimilarPlaces(TypedDict):
+    index: int
+    places: list[OwnPlace]
 
 
 class ImportedPlaces(TypedDict):
     added: int
     known: list[int]
-    """The indexes of the rows whose place existed already. These places are not changed."""
+    """The indexes of the rows whose place existed already. Only a missing address is added to such a place."""
+    similar: list[SimilarPlaces]
+    """The rows about which the officer is asked. While there are any, nothing is imported."""
 
 
 class OpenRectification(TypedDict):
@@ -32,12 +64,6 @@ class OpenRectification(TypedDict):
     status: str
     due_state: str
     """As in the list of rectifications. It is `none` while the author has to reply."""
-
-
-class OwnPlace(PlaceName):
-    region: str
-    kind: str | None
-    is_published: bool
 
 
 class PlaceFigures(OwnPlace):
@@ -55,7 +81,6 @@ class PlaceFiguresList(TypedDict):
     """None for the last twelve months."""
     months: list[str]
     items: list[PlaceFigures]
-    has_more: bool
 
 
 class PublishedBatch(TypedDict):
@@ -74,7 +99,10 @@ class PublishedPlace(TypedDict):
     """It has no id, because the id is all that somebody needs to rate the place."""
 
     name: dict[str, str]
+    address: str
     batch: PublishedBatch | None
+    merged_batches: list[PublishedBatch]
+    """The latest batches of entries that were merged into this one, until they have a batch together."""
 
 
 class PublishedPlaces(TypedDict):
@@ -84,4 +112,3 @@ class PublishedPlaces(TypedDict):
     kind: str
     batch_size: int
     items: list[PublishedPlace]
-    has_more: bool

@@ -22,6 +22,7 @@ PICTURE: Final = "=DISPIMG()"
 
 _PICTURE: Final = re.compile(r"=@?(?:_xlfn\.)?DISPIMG\(", re.IGNORECASE)
 _ERROR: Final = re.compile(r"\s*(?:#(?:N/A|GETTING_DATA|[A-Z/0]+[!?]|#{3,})|(?:Err|错误|錯誤):[57][0-9]{2})\s*")
+_NOTHING: Final = ("", "无", "暂无", "没有", "none")
 _EXACT_DIGITS: Final = 15
 _UNSEEN = re.compile("[\u200b-\u200f\u2060-\u2064\ufeff]")
 # templates use these marks for columns that must be filled in
@@ -40,6 +41,12 @@ def may_have_error(text: str) -> bool:
 def is_error(cell: str) -> bool:
     """Return whether a cell has no readable value. The text decides, because CSV and pasted cells have no types."""
     return _ERROR.fullmatch(cell) is not None or is_picture(cell)
+
+
+def is_placeholder(cell: str) -> bool:
+    """Return whether a filled cell only says that there is nothing to enter, as 无, （暂无） or a slash do."""
+    spelled = word(cell)
+    return bool(cell.strip()) and "".join(filter(str.isalnum, spelled)) in _NOTHING
 
 
 def is_picture(cell: str) -> bool:

@@ -7,12 +7,14 @@ from contextlib import suppress
 from typing import Annotated, Any, Final
 
 from fastapi import Query
+from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.venues import KINDS
+from chassis.domain.responses.venues import KINDS, OwnPlace, PlaceAddress
 from gateway.http.lazy_routes import Router
+from gateway.pages.feedback.venue_settings import describe_venue
 from gateway.rpc.methods import cases, rating
-from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
+from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from gateway.web.qr_codes import inline_svg
@@ -24,7 +26,7 @@ PAGE_SIZE: Final = 50
 DECISIONS: Final = ("count", "refuse")
 MAX_DIGITS: Final = 10
 LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
-_FIELDS: Final = (*LANGUAGES, "region", "hall", "place_kind")
+_FIELDS: Final = (*LANGUAGES, "region", "township_name", "address", "hall", "place_kind")
 
 Cursor = Annotated[str | None, Query(max_length=200)]
 
@@ -40,18 +42,41 @@ async def add_venue(page: ThisPage) -> Response:
     typed = {name: text_in(posted, name) for name in _FIELDS}
     names = {language: typed[language] for language in LANGUAGES}
     known = await _known(page)
+    if is_cancelled(posted):
+        return await _list(page, None, known, typed)
     for field, kind in (("region", "regions"), ("hall", "halls")):
         # a city without a list of offices and halls has no names, so officers type codes
         if typed[field] and known[kind] and typed[field] not in known[kind]:
             return await _list(page, None, known, typed, {field: page.translate("rated-places.choose")})
-    place_kind = typed["place_kind"] or None
+    region, hall, kind = typed["region"], typed["hall"] or None, typed["place_kind"] or None
+    where = PlaceAddress(township_name=typed["township_name"], address=typed["address"])
     try:
-        added = await page.call_as_oneself(rating.add_place, names, typed["region"], typed["hall"] or None, place_kind)
+        if is_confirmed(posted):
+            added = (await page.call_as_oneself(rating.add_place, names, region, hall, kind, where))["id"]
+        else:
+            proposed = await page.call_as_oneself(rating.propose_place, names, region, hall, kind, where)
+            if proposed["similar"]:
+                return _ask_about_similar(page, posted, proposed["similar"])
+            added = proposed["id"]
     except InvalidInput as error:
         field_error = error.faults[0]
         at = field_error["pointer"].rpartition("/")[2].replace("kind", "place_kind")
         return await _list(page, None, known, typed, {at: describe_error(field_error, page.translate)})
-    return RedirectResponse(f"/department/places/{added['id']}", 303)
+    return RedirectResponse(f"/department/places/{added}", 303)
+
+
+def _ask_about_similar(page: Page, posted: FormData, similar: list[OwnPlace]) -> Response:
+    return render_confirmation(
+        page,
+        Confirmation(
+            title=page.translate("place-similar.title", name=text_in(posted, "zh-Hans")),
+            ends=[page.translate("place-similar.exists", place=describe_venue(page, venue)) for venue in similar],
+            button=page.translate("place-similar.another"),
+            keep=page.translate("sure.go-back"),
+            action_url="/department/places",
+            fields=fields_of(posted),
+        ),
+    )
 
 
 async def _known(page: Page) -> dict[str, dict[str, Any]]:
@@ -92,7 +117,7 @@ async def ask_before_removing(page: ThisPage, place: str) -> Response:
     return render_confirmation(
         page,
         Confirmation(
-            title=page.translate("sure.remove-place", name=page.translate.pick(shown["name"])),
+            title=page.translate("sure.remove-place", name=describe_venue(page, shown)),
             ends=[page.translate("sure.remove-place-ends")],
             button=page.translate("sure.remove-place-button"),
             keep=page.translate("sure.go-back"),

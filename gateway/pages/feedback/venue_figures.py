@@ -9,7 +9,7 @@ from typing import Annotated, Any, Final, TypeVar
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.venues import MAX_LISTED, PlaceFigures
+from chassis.domain.responses.venues import PlaceFigures
 from chassis.util.chinese_scripts import to_pinyin
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
@@ -23,7 +23,7 @@ PAGE_SIZE: Final = 100
 """Each row has a checkbox, and a form may have 200 fields."""
 
 Filter = Annotated[str, Query(max_length=20)]
-Start = Annotated[int, Query(ge=0, le=MAX_LISTED)]
+Start = Annotated[int, Query(ge=0)]
 Named = TypeVar("Named", bound=Mapping[str, Any])
 
 
@@ -35,16 +35,15 @@ async def show_venue_figures(
     tabs = _divide(await sort_urgent_first(found["items"], page.translate))
     if shown not in tabs:
         shown = "all"
-    end = cursor + PAGE_SIZE
+    venues, next_cursor = cut_page(tabs[shown], cursor)
     return page.render(
         "feedback/venue_figures.html",
         found=found,
         tabs=tabs,
         shown=shown,
-        venues=tabs[shown][cursor:end],
-        next_cursor=str(end) if end < len(tabs[shown]) else None,
+        venues=venues,
+        next_cursor=next_cursor,
         is_saved=bool(saved),
-        max_listed=MAX_LISTED,
     )
 
 
@@ -56,6 +55,12 @@ async def save_publications(page: ThisPage) -> Response:
     after = set(map(str, posted.getlist("published")))
     await page.call_as_oneself(rating.publish_places, {venue: venue in after for venue in before ^ after})
     return RedirectResponse(f"{FIGURES_PATH}?saved=1", 303)
+
+
+def cut_page(venues: list[Named], start: int) -> tuple[list[Named], str | None]:
+    """Return one page of a sorted list, and the cursor of the next."""
+    end = start + PAGE_SIZE
+    return venues[start:end], str(end) if end < len(venues) else None
 
 
 async def sort_by_name(venues: Iterable[Named], translate: Catalogue) -> list[Named]:

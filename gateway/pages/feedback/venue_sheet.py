@@ -8,14 +8,14 @@ about these, because a kind decides where a venue's ratings are counted, and nob
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
 from chassis.domain.responses.venues import KINDS, MAX_IMPORTED, MAX_NAME, NewPlace
-from chassis.formats.spreadsheets.cells import folded, word
+from chassis.formats.spreadsheets.cells import folded, is_placeholder, word
 from chassis.formats.spreadsheets.layouts import Column, Layout
-from chassis.formats.spreadsheets.review import Choices, Review, is_settled
+from chassis.formats.spreadsheets.review import Choices, Reason, Review, is_settled
 from chassis.formats.spreadsheets.sheet_reader import SheetReader, SheetRow, open_sheet
 from chassis.formats.spreadsheets.table_reader import Table
 from chassis.util.chinese_scripts import to_traditional
@@ -51,12 +51,15 @@ _REGION_HEADINGS: Final = (
     "region",
     "district",
 )
+_TOWNSHIP_HEADINGS: Final = ("乡镇", "街道", "乡镇街道", "所在乡镇", "所属乡镇", "township")
 _COLUMNS: Final = (
     Column("name", "名称", _NAME_HEADINGS, usual=".+机构名称", is_required=True),
     Column("region", "区划", _REGION_HEADINGS, similar=".*[区县].*"),
     Column(
         "kind", "类型", ("类型", "类别", "机构类型", "机构类别", "類型", "類別", "kind", "type"), similar=".*类[型别]"
     ),
+    Column("township", "乡镇", _TOWNSHIP_HEADINGS, usual=".*(乡镇|街道|镇街)(名称)?"),
+    Column("address", "地址", ("地址", "详细地址", "机构地址", "address"), usual="(?!.*(邮|网)).*地址"),
     Column("zh-Hant", "繁体中文名称", ("繁体中文名称", "繁体名称", "繁體中文名稱", "traditional name")),
     Column("en", "英文名称", ("英文名称", "英文名稱", "english name")),
 )
@@ -104,6 +107,14 @@ class ReadVenues:
         return [*headings, *self.review["other_sheets"]]
 
 
+class _VenueLayout(Layout):
+    def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
+        # a district without such a venue fills its row with 无
+        if is_placeholder(values.get("name", "")):
+            return "placeholder"
+        return super().reason_to_skip(values, cells)
+
+
 def read_venues(tables: list[Table], regions: Regions, choices: Choices, translate: Catalogue) -> ReadVenues:
     """`regions` are those in which the officer may add venues. `tables` are cut off after `MAX_LINES`."""
     sheet, lines = _open(tables, choices)
@@ -136,7 +147,7 @@ def _open(tables: list[Table], choices: Choices) -> tuple[SheetReader, dict[int,
     """Return the sheet with the list, and the text of each of its lines. A table can be read only once."""
     contents = [list(table.rows) for table in tables]
     copies = [replace(table, rows=iter(rows)) for table, rows in zip(tables, contents, strict=True)]
-    sheet = open_sheet(copies, Layout(_COLUMNS), choices)
+    sheet = open_sheet(copies, _VenueLayout(_COLUMNS), choices)
     return sheet, {line: " ".join(cells).strip() for line, cells in contents[sheet.number]}
 
 
@@ -148,8 +159,8 @@ class _RowReader:
     regions: Regions
     choices: Choices
     translate: Catalogue
-    first_lines: dict[tuple[str, str], int] = field(default_factory=dict)
-    """By name and region."""
+    first_lines: dict[tuple[str, ...], int] = field(default_factory=dict)
+    """By name, region, township and address."""
 
     def read(self, row: SheetRow) -> None:
         names = _read_names(row)
@@ -166,11 +177,14 @@ class _RowReader:
         kind = _KINDS.get(word(row["kind"])) or self._ask("kind", row, (*KINDS, _OTHER))
         if region is None or kind in (None, _LEAVE_OUT):
             return
-        first = self.first_lines.setdefault((names["zh-Hans"], region), row.line)
+        township, address = _read_text(row, "township"), _read_text(row, "address")
+        first = self.first_lines.setdefault((names["zh-Hans"], region, township, address), row.line)
         if first != row.line:
             self._refuse("place-import.repeated", row, first=first)
             return
-        self.found.venues[row.line] = NewPlace(name=names, region=region, kind=None if kind == _OTHER else kind)
+        self.found.venues[row.line] = NewPlace(
+            name=names, region=region, kind=None if kind == _OTHER else kind, township_name=township, address=address
+        )
 
     def _ask(self, column: str, row: SheetRow, options: Collection[str]) -> str | None:
         """Return what the officer has chosen for the row's word, or None while the question is open."""
@@ -187,12 +201,16 @@ class _RowReader:
         self.found.errors.append(self.translate(key, line=row.line, **values))
 
 
+def _read_text(row: SheetRow, key: str) -> str:
+    return "" if is_placeholder(row[key]) else " ".join(row[key].split())
+
+
 def _read_names(row: SheetRow) -> dict[str, str]:
-    name = " ".join(row["name"].split())
+    name = _read_text(row, "name")
     return {
         "zh-Hans": name,
-        "zh-Hant": " ".join(row["zh-Hant"].split()) or to_traditional(name),
-        "en": " ".join(row["en"].split()) or name,
+        "zh-Hant": _read_text(row, "zh-Hant") or to_traditional(name),
+        "en": _read_text(row, "en") or name,
     }
 
 

@@ -31,7 +31,7 @@ MAX_CALLS: Final = 20
 COLUMNS: Final = {
     "anonymous-ratings": ("month", "item", "place", "hall", "score", "reasons", "text"),
     "rectifications": ("item", "score", "case", "hall", "department", "status", "due-on", "officer", "place"),
-    "place-ratings": ("place", "month", "rated", "good-rate", "complaints", "praise", "open", "public"),
+    "place-ratings": ("place", "month", "rated", "good-rate", "complaints", "praise", "open", "public", "location"),
     "open-messages": ("message", "kind", "written", "case", "status", "due-on", "officer"),
     "answered-messages": ("message", "kind", "written", "case", "status", "score"),
     "messages": ("message", "kind", "written", "text"),
@@ -97,10 +97,11 @@ async def download_venue_figures(page: ThisPage, month: Filter = "") -> Response
             _counted_reasons(translate, venue["praise"]),
             len(venue["rectifications"]),
             translate("place-figures.published" if venue["is_published"] else "place-figures.unpublished"),
+            translate.pick(venue["location"]),
         ]
         for venue in await sort_urgent_first(found["items"], translate)
     ]
-    return await _file(page, "place-ratings", rows, not found["has_more"])
+    return await _file(page, "place-ratings", rows, is_all=True)
 
 
 @router.get("/work/messages.xlsx")

@@ -16,13 +16,13 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.db.database import Session
 from chassis.observability import tracing
 from chassis.util import readable_codes, request_context
 from services.rating.encounters.rating_content import RatingContent
 from services.rating.rating_record import Opinion
 from services.rating.texts import tables
 from services.rating.transaction import Transaction
+from services.rating.venue_labels import LABEL_COLUMNS, label_venue
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +67,7 @@ _ADD = text(
     """  # noqa: S608 - the names are our own
 )
 _OF_CODE = text(f"SELECT {_LISTED} FROM anonymous_ratings WHERE code_hash = :code_hash")  # noqa: S608
-_VENUE_NAMES = text("SELECT id, name FROM places WHERE id = ANY (CAST(:places AS text[]))")
+_VENUE_NAMES = text(f"SELECT id, {LABEL_COLUMNS} FROM places WHERE id = ANY (CAST(:places AS text[]))")  # noqa: S608
 
 
 def new_id() -> str:
@@ -101,9 +101,9 @@ def find(tx: Transaction, code_hash: str) -> AnonymousRating | None:
     return None if row is None else read_rating(tx, row)
 
 
-def list_venue_names(session: Session, venues: Collection[str]) -> dict[str, dict[str, str]]:
+def list_venue_names(tx: Transaction, venues: Collection[str]) -> dict[str, dict[str, str]]:
     """Return the names of venues in each language, by their ids."""
-    return {row.id: row.name for row in session.execute(_VENUE_NAMES, {"places": list(venues)})}
+    return {row.id: label_venue(tx.places, row) for row in tx.session.execute(_VENUE_NAMES, {"places": list(venues)})}
 
 
 def opinion_of(rating: AnonymousRating, channel: str) -> Opinion:

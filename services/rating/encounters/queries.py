@@ -96,7 +96,7 @@ def list_anonymous_ratings(tx: Transaction, cursor: str | None, limit: int | Non
         raise NotPermitted("list_anonymous_ratings")
     size, after = require_limit(limit), _decode_cursor(cursor)
     found = anonymous_queries.list_page(tx, after, size + 1)
-    names = anonymous_store.list_venue_names(tx.session, {rating.place for rating in found if rating.place})
+    names = anonymous_store.list_venue_names(tx, {rating.place for rating in found if rating.place})
     pictures = list_of_opinions(tx.session, [rating.id for rating in found])
     return page(
         found,

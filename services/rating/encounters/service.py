@@ -18,7 +18,9 @@ from services.rating.encounters import (
     burst_detection,
     commands,
     queries,
+    venue_corrections,
     venue_figures,
+    venue_import,
     venues,
 )
 from services.rating.encounters.anonymous_store import with_new_request_ids
@@ -56,7 +58,11 @@ class EncounterEntrypoints(RatingBase):
     change_place = rpc_in_transaction(venues.change_place)
     get_own_place = rpc_in_transaction(venues.get_own_place)
     publish_places = rpc_in_transaction(venues.publish_places)
-    import_places = rpc_in_transaction(venues.import_places)
+    import_places = rpc_in_transaction(venue_import.import_places)
+    propose_place = rpc_in_transaction(venue_import.propose_place)
+    correct_place = rpc_in_transaction(venue_corrections.correct_place)
+    merge_places = rpc_in_transaction(venue_corrections.merge_places)
+    list_all_places = rpc_in_transaction(venues.list_all_places)
     list_place_figures = rpc_in_transaction(venue_figures.list_place_figures)
 
     @rpc

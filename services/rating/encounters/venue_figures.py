@@ -11,7 +11,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.domain.responses.venues import MAX_LISTED, OpenRectification, PlaceFigures, PlaceFiguresList
+from chassis.domain.responses.venues import OpenRectification, OwnPlace, PlaceFigures, PlaceFiguresList
 from onehall.contracts.errors import Fault, InvalidInput
 from services.rating.encounters import venues
 from services.rating.encounters.score_reasons import VISIT, reasons_for
@@ -26,15 +26,18 @@ _PRAISE: Final = reasons_for(VISIT, 5)
 
 _COUNTS = text(
     """
-    SELECT place, score, reasons, count(*) AS ratings FROM anonymous_ratings
-    WHERE place = ANY (:places) AND month BETWEEN :since AND :until GROUP BY place, score, reasons
+    SELECT coalesce(merged_into, place) AS place, score, reasons, count(*) AS ratings
+    FROM places JOIN anonymous_ratings ON place = places.id
+    WHERE coalesce(merged_into, places.id) = ANY (:places) AND month BETWEEN :since AND :until
+    GROUP BY 1, score, reasons
     """
 )
 _OPEN = text(
     """
-    SELECT place, matters.id, status, due_on, due_stage FROM matters JOIN rectifications USING (id)
-    JOIN anonymous_ratings ON anonymous_ratings.id = opinion
-    WHERE place = ANY (:places) AND kind = 'rectification' AND closed_at IS NULL
+    SELECT coalesce(places.merged_into, place) AS place, matters.id, status, due_on, due_stage
+    FROM matters JOIN rectifications USING (id)
+    JOIN anonymous_ratings ON anonymous_ratings.id = opinion JOIN places ON places.id = place
+    WHERE coalesce(places.merged_into, places.id) = ANY (:places) AND kind = 'rectification' AND closed_at IS NULL
     ORDER BY status = :asked, due_on, matters.id
     """
 )
@@ -50,9 +53,8 @@ class _Counts:
 def list_place_figures(tx: Transaction, month: str | None = None) -> PlaceFiguresList:
     """List the officer's venues with their ratings of one of the last twelve months, or of all twelve. The venue with
     the most urgent rectification is the first."""
-    own = venues.list_own(tx, MAX_LISTED + 1)
+    listed = {venue["id"]: venue for venue in venues.list_all_places(tx)}
     months = _list_months(tx.today)
-    listed = {venue.id: venue for venue in own[:MAX_LISTED]}
     counts = _count(tx, list(listed), _select_months(months, month))
     rectifications = _list_open(tx, list(listed))
 
@@ -61,7 +63,7 @@ def list_place_figures(tx: Transaction, month: str | None = None) -> PlaceFigure
     for venue_id in (*rectifications, *others):
         open_ones = rectifications.get(venue_id, [])
         items.append(_view(listed[venue_id], counts[venue_id], open_ones))
-    return PlaceFiguresList(month=month or None, months=list(months), items=items, has_more=len(own) > MAX_LISTED)
+    return PlaceFiguresList(month=month or None, months=list(months), items=items)
 
 
 def _list_months(today: date) -> dict[str, date]:
@@ -90,13 +92,9 @@ def _count(tx: Transaction, ids: list[str], months: list[date]) -> defaultdict[s
     return by_venue
 
 
-def _view(venue: venues.Venue, counts: _Counts, rectifications: list[OpenRectification]) -> PlaceFigures:
+def _view(venue: OwnPlace, counts: _Counts, rectifications: list[OpenRectification]) -> PlaceFigures:
     return PlaceFigures(
-        id=venue.id,
-        name=dict(venue.name),
-        region=venue.region,
-        kind=venue.kind,
-        is_published=venue.is_published,
+        **venue,
         rated=counts.rated,
         good=counts.good,
         complaints=_rank(counts.reasons, _COMPLAINTS),

@@ -16,16 +16,8 @@ from sqlalchemy import Row, text
 
 from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.region_filter import township_or_area
-from chassis.domain.responses.venues import (
-    KINDS,
-    MAX_IMPORTED,
-    MAX_LISTED,
-    MAX_NAME,
-    ImportedPlaces,
-    NewPlace,
-    OwnPlace,
-    PlaceName,
-)
+from chassis.domain.responses.venues import KINDS, MAX_ADDRESS, MAX_CHANGED, MAX_NAME, OwnPlace, PlaceAddress, PlaceName
+from chassis.formats.spreadsheets.cells import is_placeholder
 from chassis.util import readable_codes
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import typed
@@ -42,20 +34,24 @@ from services.rating.pictures.commands import require_pictures
 from services.rating.township_filter import in_township
 from services.rating.townships import find_township
 from services.rating.transaction import Transaction
+from services.rating.venue_labels import LANGUAGES, describe_location
 
-LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
 MAX_CODE: Final = 64
 
 _IS_OWN: Final = (
     f"{in_department(item='NULL')} AND {in_township('NULL')}"
     " AND coalesce(hall, '') <> ALL (CAST(:neighbours_halls AS text[]))"
 )
-_COLUMNS: Final = "id, department, region, hall, name, place_kind, is_published"
+_COLUMNS: Final = "id, department, region, hall, name, place_kind, is_published, township_name, address"
 _ADD = text(
-    "INSERT INTO places (id, department, region, hall, name, place_kind)"
-    " VALUES (:id, :department, :region, :hall, CAST(:name AS jsonb), :kind)"
+    "INSERT INTO places (id, department, region, hall, name, place_kind, township_name, address)"
+    " VALUES (:id, :department, :region, :hall, CAST(:name AS jsonb), :kind, :township_name, :address)"
 )
-_GET = text(f"SELECT {_COLUMNS} FROM places WHERE id = :id AND removed_at IS NULL")  # noqa: S608
+# the poster of a merged entry leads to the entry that has taken it in
+_GET = text(
+    f"SELECT {_COLUMNS} FROM places"  # noqa: S608
+    " WHERE id = (SELECT coalesce(merged_into, id) FROM places WHERE id = :id) AND removed_at IS NULL"
+)
 _GET_OWN = text(f"SELECT {_COLUMNS} FROM places WHERE id = :id AND {_IS_OWN} AND removed_at IS NULL")  # noqa: S608
 _PUBLISH = text(
     "UPDATE places SET is_published = (id = ANY (:published))"  # noqa: S608
@@ -68,11 +64,6 @@ _REMOVE = text(
 _CHANGE = text(
     "UPDATE places SET place_kind = :kind, is_published = :is_published"  # noqa: S608
     f" WHERE id = :id AND {_IS_OWN} AND removed_at IS NULL RETURNING id"
-)
-_LOCK_IMPORT = text("SELECT pg_advisory_xact_lock(hashtextextended('import of places ' || :department, 0))")
-_NAMED = text(
-    "SELECT name ->> 'zh-Hans', region FROM places"  # noqa: S608
-    f" WHERE {_IS_OWN} AND removed_at IS NULL AND name ->> 'zh-Hans' = ANY (:names)"
 )
 _PAGE = text(
     f"""
@@ -91,51 +82,28 @@ class Venue:
     name: Mapping[str, str]
     kind: str | None = None
     is_published: bool = False
+    township_name: str = ""
+    address: str = ""
 
 
 def add_place(
-    tx: Transaction, name: Mapping[str, Any], region: object, hall: object, kind: str | None = None
+    tx: Transaction,
+    name: Mapping[str, Any],
+    region: object,
+    hall: object,
+    kind: str | None = None,
+    where: PlaceAddress | None = None,
 ) -> dict[str, Any]:
-    _require_officer(tx, "add_place")
-    venue = _require_new(tx, name, region, hall, kind)
-    _add(tx, [venue])
+    """Add a venue that the officer knows to be new. `venue_import` first looks for similar ones."""
+    require_officer(tx, "add_place")
+    venue = require_new(tx, name, region, hall, kind, where or {})
+    add(tx, [venue])
     return _view(venue)
-
-
-def import_places(tx: Transaction, rows: list[NewPlace]) -> ImportedPlaces:
-    """Add all of these venues, or none if a row is wrong. A name that its region has already is not added again, so an
-    import can be repeated."""
-    own = _require_officer(tx, "import_places")
-    if len(rows) > MAX_IMPORTED:
-        raise InvalidInput([Fault(pointer="/rows", rule="maxItems", value=MAX_IMPORTED)])
-    given: list[Venue] = []
-    faults: list[Fault] = []
-    for index, row in enumerate(rows):
-        try:
-            given.append(_require_new(tx, row["name"], row["region"], None, row["kind"]))
-        except InvalidInput as error:
-            fault = error.faults[0]
-            faults.append(Fault(pointer=f"/rows/{index}{fault['pointer']}", rule=fault["rule"], value=fault["value"]))
-    if faults:
-        raise InvalidInput(faults)
-    tx.session.execute(_LOCK_IMPORT, {"department": tx.actor.department})
-    names = [venue.name["zh-Hans"] for venue in given]
-    taken = {tuple(row) for row in tx.session.execute(_NAMED, own | {"names": names})}
-    new, known = [], []
-    for index, venue in enumerate(given):
-        key = (venue.name["zh-Hans"], venue.region)
-        if key in taken:
-            known.append(index)
-        else:
-            taken.add(key)
-            new.append(venue)
-    _add(tx, new)
-    return ImportedPlaces(added=len(new), known=known)
 
 
 def change_place(tx: Transaction, place: str, kind: str | None, is_published: bool) -> None:
     """Set a venue's kind, and whether the public sees its ratings. Only a venue with a kind can be published."""
-    values = _require_officer(tx, "change_place") | {"id": str(place), "kind": _require_kind(kind)}
+    values = require_officer(tx, "change_place") | {"id": str(place), "kind": _require_kind(kind)}
     if is_published and kind is None:
         raise InvalidInput([Fault(pointer="/kind", rule="required", value=None)])
     values["is_published"] = is_published is True
@@ -146,9 +114,9 @@ def change_place(tx: Transaction, place: str, kind: str | None, is_published: bo
 def publish_places(tx: Transaction, changes: dict[str, bool]) -> None:
     """Switch the publication of each of these venues on or off. Nothing changes unless all are the officer's, and have
     a kind."""
-    values = _require_officer(tx, "publish_places")
-    if len(changes) > MAX_LISTED:
-        raise InvalidInput([Fault(pointer="/changes", rule="maxItems", value=MAX_LISTED)])
+    values = require_officer(tx, "publish_places")
+    if len(changes) > MAX_CHANGED:
+        raise InvalidInput([Fault(pointer="/changes", rule="maxItems", value=MAX_CHANGED)])
     values["ids"] = [place for place in changes if domain.is_name(place)]
     values["published"] = [place for place in values["ids"] if changes[place] is True]
     changed = set(tx.session.execute(_PUBLISH, values).scalars())
@@ -163,8 +131,30 @@ def _require_kind(kind: str | None) -> str | None:
     return kind
 
 
-def _require_new(tx: Transaction, name: Mapping[str, Any], region: object, hall: object, kind: str | None) -> Venue:
+def require_names(name: Mapping[str, Any]) -> dict[str, str]:
     names = {language: _require_text(name.get(language), f"/name/{language}", MAX_NAME) for language in LANGUAGES}
+    if is_placeholder(names["zh-Hans"]):
+        raise InvalidInput([Fault(pointer="/name/zh-Hans", rule="required", value=None)])
+    return names
+
+
+def with_address(venue: Venue, where: PlaceAddress) -> Venue:
+    township_name = _read_optional(where.get("township_name"), "/township_name", MAX_NAME)
+    address = _read_optional(where.get("address"), "/address", MAX_ADDRESS)
+    return replace(venue, township_name=township_name, address=address)
+
+
+def _read_optional(given: str | None, pointer: str, max_length: int) -> str:
+    if given is None or not typed.text(given):
+        return ""
+    written = _require_text(given, pointer, max_length)
+    return "" if is_placeholder(written) else written
+
+
+def require_new(
+    tx: Transaction, name: Mapping[str, Any], region: object, hall: object, kind: str | None, address: PlaceAddress
+) -> Venue:
+    names = require_names(name)
     where = _require_text(region, "/region", MAX_CODE)
     department = str(tx.actor.department)
     if not is_competent(tx.actor, department, where, township=find_township(where, None)):
@@ -173,43 +163,67 @@ def _require_new(tx: Transaction, name: Mapping[str, Any], region: object, hall:
     venue = Venue(readable_codes.new(), department, where, in_hall, names, _require_kind(kind))
     if is_of_other_township(tx.actor, tx.places.township_of(venue.hall)):
         raise InvalidInput([Fault(pointer="/hall", rule="ownRegion", value=None)])
-    return venue
+    return with_address(venue, address)
 
 
-def _add(tx: Transaction, venues: Sequence[Venue]) -> None:
+def add(tx: Transaction, venues: Sequence[Venue]) -> None:
     if venues:
         tx.session.execute(_ADD, [_view(venue) | {"name": json.dumps(venue.name)} for venue in venues])
 
 
 def remove_place(tx: Transaction, place: str) -> None:
     """Remove a venue from the list, so that nobody can rate it any more. Its ratings are kept."""
-    values = _require_officer(tx, "remove_place") | {"id": str(place), "now": tx.now}
+    values = require_officer(tx, "remove_place") | {"id": str(place), "now": tx.now}
     if not domain.is_name(place) or tx.session.execute(_REMOVE, values).one_or_none() is None:
         raise NotFound("place", str(place)[:MAX_CODE])
 
 
 def list_places(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     size, after = require_limit(limit), decode(cursor, domain.is_name) or ""
-    return page(list_own(tx, size + 1, after), size, key=lambda place: place.id, view=_view)
+    return page(
+        list_own(tx, size + 1, after), size, key=lambda place: place.id, view=lambda place: dict(own_view(tx, place))
+    )
 
 
-def list_own(tx: Transaction, limit: int, after: str = "") -> list[Venue]:
-    values = _require_officer(tx, "list_places") | {"after": after, "limit": limit}
-    return [_venue(row) for row in tx.session.execute(_PAGE, values)]
+def list_all_places(tx: Transaction) -> list[OwnPlace]:
+    """List all of the officer's venues, for pages that sort them by the names in their reader's language."""
+    return [own_view(tx, venue) for venue in list_own(tx)]
+
+
+def list_own(tx: Transaction, limit: int | None = None, after: str = "") -> list[Venue]:
+    values = require_officer(tx, "list_places") | {"after": after, "limit": limit}
+    return [read_row(row) for row in tx.session.execute(_PAGE, values)]
 
 
 def get_own_place(tx: Transaction, place: str) -> OwnPlace:
     """Return a venue to the officers who may change it."""
-    values = _require_officer(tx, "get_own_place") | {"id": place}
+    return own_view(tx, require_own(tx, place))
+
+
+def require_own(tx: Transaction, place: str) -> Venue:
+    values = require_officer(tx, "get_own_place") | {"id": place}
     row = tx.session.execute(_GET_OWN, values).one_or_none() if domain.is_name(place) else None
     if row is None:
         raise NotFound("place", str(place)[:MAX_CODE])
-    return OwnPlace(id=row.id, name=row.name, region=row.region, kind=row.place_kind, is_published=row.is_published)
+    return read_row(row)
+
+
+def own_view(tx: Transaction, venue: Venue) -> OwnPlace:
+    return OwnPlace(
+        id=venue.id,
+        name=dict(venue.name),
+        region=venue.region,
+        township_name=venue.township_name,
+        address=venue.address,
+        location=describe_location(tx.places, venue),
+        kind=venue.kind,
+        is_published=venue.is_published,
+    )
 
 
 def get_place_name(tx: Transaction, place: str) -> PlaceName:
     """Return a venue's name to everybody. A removed venue has one too, because its rectifications go on."""
-    names = anonymous_store.list_venue_names(tx.session, [place]) if domain.is_name(place) else {}
+    names = anonymous_store.list_venue_names(tx, [place]) if domain.is_name(place) else {}
     if not names:
         raise NotFound("place", str(place)[:MAX_CODE])
     return PlaceName(id=place, name=names[place])
@@ -218,7 +232,8 @@ def get_place_name(tx: Transaction, place: str) -> PlaceName:
 def get_place(tx: Transaction, place: str) -> dict[str, Any]:
     """Return a venue where people are served without a case, with the reasons that they can tick. Everybody may read
     it."""
-    return _view(_require_venue(tx, place)) | {"reasons": reasons_view(VISIT)}
+    venue = _require_venue(tx, place)
+    return _view(venue) | {"location": describe_location(tx.places, venue), "reasons": reasons_view(VISIT)}
 
 
 def rate_visit(tx: Transaction, place: str, given: Mapping[str, Any], origin: Origin) -> dict[str, Any]:
@@ -247,11 +262,11 @@ def _require_venue(tx: Transaction, venue_id: object) -> Venue:
     row = tx.session.execute(_GET, {"id": venue_id}).one_or_none() if domain.is_name(venue_id) else None
     if row is None:
         raise NotFound("place", str(venue_id)[:MAX_CODE])
-    venue = _venue(row)
+    venue = read_row(row)
     return replace(venue, department=tx.places.successors.current(venue.department, venue.region))
 
 
-def _require_officer(tx: Transaction, action: str) -> dict[str, Any]:
+def require_officer(tx: Transaction, action: str) -> dict[str, Any]:
     """Return the department and the area whose venues the officer may manage. Raise `NotPermitted` for everybody but
     officers."""
     actor = tx.actor
@@ -269,8 +284,18 @@ def _require_text(given: object, pointer: str, max_length: int) -> str:
     return written
 
 
-def _venue(row: Row[Any]) -> Venue:
-    return Venue(row.id, row.department, row.region, row.hall, row.name, row.place_kind, row.is_published)
+def read_row(row: Row[Any]) -> Venue:
+    return Venue(
+        row.id,
+        row.department,
+        row.region,
+        row.hall,
+        row.name,
+        row.place_kind,
+        row.is_published,
+        row.township_name,
+        row.address,
+    )
 
 
 def _view(venue: Venue) -> dict[str, Any]:

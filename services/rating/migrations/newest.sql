@@ -200,6 +200,7 @@ CREATE TABLE anonymous_ratings (
     is_detached boolean DEFAULT false NOT NULL,
     encrypted_comment bytea,
     is_for_batch boolean DEFAULT false NOT NULL,
+    batch_month date,
     CONSTRAINT anonymous_ratings_comment_check CHECK ((length(comment) <= 1000)),
     CONSTRAINT anonymous_ratings_month_check CHECK ((EXTRACT(day FROM month) = (1)::numeric)),
     CONSTRAINT anonymous_ratings_score_check CHECK (((score >= 1) AND (score <= 5)))
@@ -553,7 +554,10 @@ CREATE TABLE places (
     name jsonb NOT NULL,
     removed_at timestamp with time zone,
     place_kind text,
-    is_published boolean DEFAULT false NOT NULL
+    is_published boolean DEFAULT false NOT NULL,
+    township_name text DEFAULT ''::text NOT NULL,
+    address text DEFAULT ''::text NOT NULL,
+    merged_into text
 );
 
 CREATE TABLE process_starts (
@@ -789,7 +793,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0043');
+INSERT INTO alembic_version VALUES ('0044');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -994,6 +998,8 @@ CREATE INDEX pictures_of_matter ON pictures USING btree (matter) WHERE (matter I
 
 CREATE INDEX pictures_unused ON pictures USING btree (begun_at) WHERE ((begun_at IS NOT NULL) OR is_unwanted);
 
+CREATE INDEX places_merged ON places USING btree (merged_into) WHERE (merged_into IS NOT NULL);
+
 CREATE INDEX places_of_department ON places USING btree (department, id) WHERE (removed_at IS NULL);
 
 CREATE INDEX published_messages_latest ON published_messages USING btree (published_at, id);
@@ -1048,6 +1054,9 @@ ALTER TABLE ONLY messages
 
 ALTER TABLE ONLY place_batches
     ADD CONSTRAINT place_batches_venue_fkey FOREIGN KEY (venue) REFERENCES places(id);
+
+ALTER TABLE ONLY places
+    ADD CONSTRAINT places_merged_into_fkey FOREIGN KEY (merged_into) REFERENCES places(id);
 
 ALTER TABLE ONLY published_messages
     ADD CONSTRAINT published_messages_id_fkey FOREIGN KEY (id) REFERENCES messages(id) ON DELETE CASCADE;

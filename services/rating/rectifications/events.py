@@ -70,7 +70,7 @@ def escalate(tx: Transaction, ticket: Ticket, level: int, role: str) -> None:
     """Add the event by which staff are notified that a rectification after a bad rating is overdue. It goes to those
     who supervise overdue work, in the department that has to act next."""
     department = ticket.department or "-"
-    rated = store.list_rated(tx.session, [ticket.id])[ticket.id]
+    rated = store.list_rated(tx, [ticket.id])[ticket.id]
     event = RectificationEscalated(
         notice=str(uuid.uuid4()),
         rectification=ticket.id,

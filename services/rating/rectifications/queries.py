@@ -30,7 +30,7 @@ def list_rectifications(
     listed: list[Ticket] = page["items"]
     staff_names.save_name(tx, name)
     names = staff_names.names_of(tx, listed)
-    rated = store.list_rated(tx.session, [ticket.id for ticket in listed])
+    rated = store.list_rated(tx, [ticket.id for ticket in listed])
     items = [
         with_rating(ticket_view(tx, ticket), rated[ticket.id]) | {"assigned_name": names.get(ticket.handler or "")}
         for ticket in listed
@@ -97,11 +97,11 @@ def _for_staff(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
     )
     described = tickets.described(tx, ticket, domain.steps_for(reviewer))
     access_log.log_ticket_access(tx, ticket)
-    return with_pictures(tx, staff_view(described, store.list_rated(tx.session, [ticket.id])[ticket.id]))
+    return with_pictures(tx, staff_view(described, store.list_rated(tx, [ticket.id])[ticket.id]))
 
 
 def _for_rater(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
-    rated = store.list_rated(tx.session, [ticket.id])[ticket.id]
+    rated = store.list_rated(tx, [ticket.id])[ticket.id]
     shown = rater_view(ticket, ticket_store.list_entries(tx, ticket.id), rated)
     answered_by = None if ticket.is_anonymous else answer_day(tx, ticket)
     shown["department"] = ticket.find_responsible(tx.places.successors)

@@ -11,6 +11,8 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
+from services.rating.transaction import Transaction
+from services.rating.venue_labels import LABEL_COLUMNS, label_venue
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,11 +38,11 @@ _LISTED: Final = ", ".join(_COLUMNS)
 
 _ADD = text(f"INSERT INTO rectifications ({_LISTED}) VALUES ({', '.join(f':{name}' for name in _COLUMNS)})")  # noqa: S608
 _LIST = text(
-    """
-    SELECT r.id, r.opinion, r.score, r.month, r.reasons, r.told, places.id AS place, places.name AS place_name
+    f"""
+    SELECT r.id, r.opinion, r.score, r.month, r.reasons, r.told, places.id AS place, {LABEL_COLUMNS}
     FROM rectifications AS r LEFT JOIN anonymous_ratings AS rating ON rating.id = r.opinion
     LEFT JOIN places ON places.id = rating.place WHERE r.id = ANY (:ids)
-    """
+    """  # noqa: S608
 )
 _CHANGE = text("UPDATE rectifications SET score = :score, reasons = :reasons WHERE id = :id")
 _TAKE_BACK = text("UPDATE matter_entries SET encrypted_text = NULL WHERE matter = :id AND action = ANY (:actions)")
@@ -73,15 +75,17 @@ def add(session: Session, rated: Rated) -> None:
     session.execute(_ADD, asdict(rated) | {"reasons": list(rated.reasons)})
 
 
-def list_rated(session: Session, ids: Collection[str]) -> dict[str, Rated]:
+def list_rated(tx: Transaction, ids: Collection[str]) -> dict[str, Rated]:
     """Return the ratings that these rectifications follow, by the ids of the rectifications."""
-    rows = session.execute(_LIST, {"ids": list(ids)}) if ids else ()
-    return {row.id: _rated(row) for row in rows}
+    rows = tx.session.execute(_LIST, {"ids": list(ids)}) if ids else ()
+    return {row.id: _rated(tx, row) for row in rows}
 
 
-def _rated(row: Row[Any]) -> Rated:
-    values = dict(row._mapping)
+def _rated(tx: Transaction, row: Row[Any]) -> Rated:
+    values = {name: getattr(row, name) for name in (*_COLUMNS, "place")}
     values["reasons"] = tuple(row.reasons)
+    if row.place is not None:
+        values["place_name"] = label_venue(tx.places, row)
     return Rated(**values)
 
 

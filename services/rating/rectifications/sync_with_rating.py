@@ -45,7 +45,7 @@ def _lock_open(tx: Transaction, opinion: Opinion) -> Ticket | None:
 def _change(tx: Transaction, ticket: Ticket, opinion: Opinion, needed_step: Step | None) -> Ticket | None:
     """Change an open rectification because its rating has changed. Return the rectification that is open afterwards, or
     None."""
-    was_bad = store.list_rated(tx.session, [ticket.id])[ticket.id].score not in GOOD
+    was_bad = store.list_rated(tx, [ticket.id])[ticket.id].score not in GOOD
     store.change(tx.session, ticket.id, opinion.score, opinion.reasons)
     # a changed rating replaces the earlier text, so that must not stay in the history
     store.take_back_texts(tx.session, ticket.id, ("begin", "change", "lower"))

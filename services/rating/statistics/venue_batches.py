@@ -16,11 +16,12 @@ from typing import Any, Final, NamedTuple
 
 from sqlalchemy import Row, text
 
-from chassis.domain.responses.venues import KINDS, MAX_LISTED, PublishedBatch, PublishedPlace, PublishedPlaces
+from chassis.domain.responses.venues import KINDS, PublishedBatch, PublishedPlace, PublishedPlaces
 from chassis.domain.small_count_suppression import Suppression
 from services.rating.rating_record import GOOD
 from services.rating.statistics.validation import before
 from services.rating.transaction import Transaction
+from services.rating.venue_labels import join_address
 
 MIN_RATINGS: Final = 30
 _MIN_ROUNDING: Final = 5
@@ -28,12 +29,12 @@ _MIN_ROUNDING: Final = 5
 
 _UNBATCHED = text(
     """
-    SELECT places.id AS place, batched.until, month,
+    SELECT places.id AS place, batched.until, coalesce(batch_month, month) AS month,
         count(*) FILTER (WHERE score = ANY (:good)) AS good, count(*) FILTER (WHERE score <> ALL (:good)) AS bad
     FROM places
     CROSS JOIN LATERAL (SELECT max(last_month) AS until FROM place_batches WHERE venue = places.id) AS batched
-    JOIN anonymous_ratings ON place = places.id AND month > coalesce(batched.until, '-infinity')
-    WHERE is_for_batch AND month < :over AND removed_at IS NULL GROUP BY places.id, batched.until, month
+    JOIN anonymous_ratings ON place = places.id AND coalesce(batch_month, month) > coalesce(batched.until, '-infinity')
+    WHERE is_for_batch AND coalesce(batch_month, month) < :over AND removed_at IS NULL GROUP BY 1, 2, 3
     """
 )
 _ADD = text(
@@ -45,12 +46,17 @@ _OFFERED = text(
 )
 _PUBLISHED = text(
     """
-    SELECT name, first_month, last_month, good, bad FROM places
-    LEFT JOIN place_batches ON venue = id AND last_month = (SELECT max(last_month) FROM place_batches WHERE venue = id)
-    WHERE is_published AND removed_at IS NULL AND place_kind = :kind AND left(region, 6) = :district
-    ORDER BY id LIMIT :limit
+    SELECT places.id, places.name, places.township_name, places.address, entry.removed_at AS merged_at,
+        first_month, last_month, good, bad
+    FROM places JOIN places AS entry ON coalesce(entry.merged_into, entry.id) = places.id
+    LEFT JOIN place_batches ON venue = entry.id
+        AND last_month = (SELECT max(last_month) FROM place_batches WHERE venue = entry.id)
+    WHERE places.is_published AND places.removed_at IS NULL AND places.place_kind = :kind
+        AND left(places.region, 6) = :district
+    ORDER BY places.id, entry.merged_into NULLS FIRST, entry.id
     """
 )
+_LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended('batches of places', 0))")
 
 
 class MonthCount(NamedTuple):
@@ -82,8 +88,14 @@ def cut_batches(months: Iterable[MonthCount], batched_until: date | None, size: 
     return batches
 
 
+def lock_batches(tx: Transaction) -> None:
+    """Keep a merger from moving ratings that the nightly job is putting into a batch."""
+    tx.session.execute(_LOCK)
+
+
 def close_batches(tx: Transaction, over: date) -> None:
     """Save the batches that the months before `over` complete."""
+    lock_batches(tx)
     waiting: dict[tuple[str, date | None], list[MonthCount]] = defaultdict(list)
     for row in tx.session.execute(_UNBATCHED, {"over": over, "good": sorted(GOOD)}):
         waiting[row.place, row.until].append(MonthCount(row.month, row.good, row.bad))
@@ -105,19 +117,30 @@ def list_published_places(tx: Transaction, district: str | None, kind: str | Non
         district = districts[0]
     if kind not in KINDS:
         kind = _find_first_kind(offered, district)
-    rows = []
+    entries: dict[str, list[Row[Any]]] = defaultdict(list)
     if (district, kind) in offered:
-        values = {"district": district, "kind": kind, "limit": MAX_LISTED + 1}
-        rows = list(tx.session.execute(_PUBLISHED, values))
+        for row in tx.session.execute(_PUBLISHED, {"district": district, "kind": kind}):
+            entries[row.id].append(row)
     hiding = find_suppression(tx)
     return PublishedPlaces(
         districts={code: tx.places.names.get(code, {}) for code in districts},
         district=district if district in districts else None,
         kind=str(kind),
         batch_size=find_batch_size(tx),
-        items=[PublishedPlace(name=row.name, batch=_batch_view(row, hiding)) for row in rows[:MAX_LISTED]],
-        has_more=len(rows) > MAX_LISTED,
+        items=[_place_view(own, merged, hiding) for own, *merged in entries.values()],
     )
+
+
+def _place_view(own: Row[Any], merged: list[Row[Any]], hiding: Suppression) -> PublishedPlace:
+    merged_batches = []
+    for entry in merged:
+        # a batch that ends before the month of the merger may be older than the merger
+        is_replaced = own.last_month is not None and own.last_month >= entry.merged_at.date().replace(day=1)
+        batch = _batch_view(entry, hiding)
+        if batch is not None and not is_replaced:
+            merged_batches.append(batch)
+    address = join_address(own.township_name, own.address)
+    return PublishedPlace(name=own.name, address=address, batch=_batch_view(own, hiding), merged_batches=merged_batches)
 
 
 def _find_first_kind(offered: set[tuple[str, str]], district: str | None) -> str:

@@ -19,18 +19,21 @@ from onehall.contracts.regions import code_prefix
 from services.rating.rating_record import GOOD
 from services.rating.statistics.venue_batches import find_batch_size, find_suppression
 from services.rating.transaction import Transaction
+from services.rating.venue_labels import LABEL_COLUMNS, label_venue
 
 _BAD_IN_BATCH: Final = text(
-    """
-    SELECT places.id, places.name, places.department, places.region, month, count(*) AS bad
+    f"""
+    SELECT places.id, places.department, {LABEL_COLUMNS}, coalesce(batch_month, month) AS month, count(*) AS bad
     FROM places
     CROSS JOIN LATERAL (
         SELECT max(last_month) AS until FROM place_batches WHERE venue = places.id AND last_month < :month
     ) AS batched
-    JOIN anonymous_ratings ON place = places.id AND month > coalesce(batched.until, '-infinity') AND month <= :month
+    JOIN anonymous_ratings ON place = places.id
+        AND coalesce(batch_month, month) > coalesce(batched.until, '-infinity')
+        AND coalesce(batch_month, month) <= :month
     WHERE is_for_batch AND score <> ALL (:good) AND starts_with(places.region, :area)
-    GROUP BY places.id, month ORDER BY places.id, month
-    """
+    GROUP BY places.id, coalesce(batch_month, month) ORDER BY places.id, month
+    """  # noqa: S608
 )
 
 
@@ -60,7 +63,7 @@ def _load_venues(tx: Transaction, month: date, region: str) -> list[_Venue]:
     venues: dict[str, _Venue] = {}
     for row in tx.session.execute(_BAD_IN_BATCH, {"month": month, "good": sorted(GOOD), "area": code_prefix(region)}):
         department = tx.places.successors.current(row.department, row.region)
-        venue = venues.setdefault(row.id, _Venue(row.name, department))
+        venue = venues.setdefault(row.id, _Venue(label_venue(tx.places, row), department))
         venue.bad_by_month[row.month] = row.bad
     return list(venues.values())
 

@@ -125,7 +125,7 @@ def test_an_unclear_reply_is_a_message_to_the_department_until_the_case_is_rated
         about = text("SELECT id FROM matters WHERE number = :number AND kind = 'message'")
         ids = session.execute(about, {"number": case.number}).scalars().all()
         read = [get_message(rating_transaction(session, officer, MORNING), message) for message in ids]
-        confirmed = text("SELECT count(*) FROM outbox WHERE strpos(body, :id) > 0")
+        confirmed = text("SELECT count(*) FROM outbox WHERE strpos(body, :id) > 0 AND body ~ 'received'")
         confirmations = sum(session.execute(confirmed, {"id": message}).scalar_one() for message in ids)
     assert (len(read), confirmations) == (2, 1)
     assert "3天了还没有消息" in str(read)

@@ -17,7 +17,9 @@ from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.rating.encounters import anonymous_store, venues
 from services.rating.encounters.coercion_flags import Origin
 from services.rating.encounters.rating_content import RatingContent
+from services.rating.encounters.venue_corrections import correct_place, merge_places
 from services.rating.encounters.venue_figures import list_place_figures
+from services.rating.encounters.venue_import import import_places, propose_place
 from services.rating.rating_side_effects import follow
 from services.rating.rectifications import commands as steps
 from services.rating.rectifications import events
@@ -126,7 +128,11 @@ def test_only_its_officers_publish_a_place_and_only_with_a_kind(rating_database,
         (venues.get_own_place, venue),
         (venues.publish_places, {venue: True}),
         (venues.change_place, venue, "care-home", True),
-        (venues.import_places, []),
+        (import_places, []),
+        (propose_place, names("Home"), department.district, None, None, {}),
+        (correct_place, venue, names("Home"), {}),
+        (merge_places, venue, venue),
+        (venues.list_all_places,),
         (list_place_figures,),
     ):
         with pytest.raises(NotPermitted):
@@ -151,11 +157,91 @@ def test_publications_change_together_or_not_at_all(rating_database, department)
 def test_import_adds_all_rows_or_none_and_can_be_repeated(department):
     rows = [{"name": names(name), "region": department.district, "kind": "care-home"} for name in "AB"]
     with pytest.raises(InvalidInput) as refused:
-        department.call(venues.import_places, [rows[0], rows[1] | {"kind": "hotel"}])
+        department.call(import_places, [rows[0], rows[1] | {"kind": "hotel"}])
     assert refused.value.faults[0]["pointer"] == "/rows/1/kind"
-    assert department.call(venues.import_places, rows[:1]) == {"added": 1, "known": []}
-    assert department.call(venues.import_places, rows) == {"added": 1, "known": [0]}
+    assert department.call(import_places, rows[:1]) == {"added": 1, "known": [], "similar": []}
+    assert department.call(import_places, rows) == {"added": 1, "known": [0], "similar": []}
     assert department.published() == {}
+
+
+def row_for(department, name, **cells):
+    return {"name": names(name), "region": department.district, "kind": "clinic"} | cells
+
+
+def test_namesakes_of_two_townships_are_two_places_that_lists_tell_apart(department):
+    for township in ("协兴镇", "恒升镇"):
+        row = row_for(department, "团结村卫生室", township_name=township, address="示例村1组")
+        assert department.call(import_places, [row])["added"] == 1
+    assert department.call(import_places, [row])["known"] == [0]
+    listed = department.call(list_place_figures)["items"]
+    assert len({place["location"]["zh-Hans"] for place in listed}) == 2
+    for place in listed:
+        department.release(place["id"], JANUARY, 0, 5)
+    work = department.call(rectifications.list_rectifications, None, None, None)["items"]
+    assert len({rectification["place_name"]["zh-Hans"] for rectification in work}) == 2
+    assert len({name["zh-Hans"] for name in department.list_bad_places()[0]["places"]}) == 2
+
+
+@pytest.mark.parametrize("typed", ["城东敬老院", "示例区城东敬老院", "城东养老院", "城東 敬老院", "城东镇敬老院"])
+def test_officer_is_asked_about_a_name_that_a_colleague_has_typed_differently(department, typed):
+    first = department.add("城东敬老院")
+    row, unlike = row_for(department, typed, address="东街1号"), row_for(department, "白鹭诊所")
+    asked = department.call(import_places, [unlike, row])
+    assert [(question["index"], question["places"][0]["id"]) for question in asked["similar"]] == [(1, first)]
+    proposed = department.call(propose_place, row["name"], department.district, None, None, {"address": "东街1号"})
+    assert (proposed["id"], len(department.call(venues.list_all_places))) == (None, 1)
+    assert department.call(import_places, [unlike, row | {"same_as": first}]) == {
+        "added": 1,
+        "known": [1],
+        "similar": [],
+    }
+    assert department.call(venues.get_own_place, first)["address"] == "东街1号"
+    assert department.call(import_places, [row | {"address": "西街2号", "same_as": "another"}])["added"] == 1
+
+
+def test_a_name_is_corrected_unless_it_makes_a_twin(rating_database, department):
+    venue = department.add("辛福院")
+    department.add("白鹭诊所")
+    for wrong in ("白鹭诊所", "无", ""):
+        with pytest.raises(InvalidInput):
+            department.call(correct_place, venue, names(wrong), {})
+    with pytest.raises(NotFound):
+        Department(rating_database).call(correct_place, venue, names("幸福院"), {})
+    department.call(correct_place, venue, names("幸福院"), {"address": "东街1号"})
+    assert department.call(venues.get_place, venue, actor=ANONYMOUS)["name"] == names("幸福院")
+
+
+def test_merged_entries_keep_their_posters_and_batches_and_lose_no_rating(rating_database, department):
+    kept, merged = department.add("Home", is_published=False), department.add("The home")
+    department.release(kept, FEBRUARY, 40)
+    department.release(merged, JANUARY, 20, 10)
+    department.release(merged, FEBRUARY, 5, 2)
+    department.call(close_batches, MARCH)
+    public = department.published()["The home"]
+    for pair, error in (((kept, kept), InvalidInput), ((merged, Department(rating_database).add()), NotFound)):
+        with pytest.raises(error):
+            department.call(merge_places, *pair)
+    department.call(merge_places, merged, kept)
+
+    (place,) = department.call(list_place_figures)["items"]
+    assert (place["id"], place["rated"], len(place["rectifications"])) == (kept, 77, 12)
+    assert department.call(venues.get_place, merged, actor=ANONYMOUS)["id"] == kept
+    assert department.call(import_places, [row_for(department, "The home")])["known"] == [0]
+    (shown,) = department.call(list_published_places, department.district, "care-home")["items"]
+    assert (shown["batch"]["rated"], shown["merged_batches"]) == (40, [public])
+
+    department.release(kept, MARCH, 23)
+    department.call(close_batches, APRIL)
+    with rating_database.transaction() as session:
+        batches = text("SELECT good, bad FROM place_batches WHERE venue = ANY (:ids) ORDER BY last_month")
+        assert session.execute(batches, {"ids": [kept, merged]}).all() == [(20, 10), (40, 0), (28, 2)]
+    assert department.call(list_published_places, department.district, "care-home")["items"][0]["merged_batches"] == []
+
+
+def test_lists_have_more_than_a_thousand_places(department):
+    for first in (0, 400, 800):
+        department.call(import_places, [row_for(department, f"第{first + at}诊所") for at in range(400)])
+    assert len(department.call(list_place_figures)["items"]) == 1200
 
 
 @pytest.mark.attack("individual ratings are computed from public statistics")
@@ -346,6 +432,7 @@ def test_lists_cost_the_same_for_many_places(rating_database, department):
 
     require_same_cost(rating_database, add, lambda: department.call(list_place_figures)["items"])
     require_same_cost(rating_database, add, department.published)
+    require_same_cost(rating_database, add, lambda: department.call(venues.list_all_places))
 
 
 def test_demo_has_places_with_and_without_a_batch(rating_database):

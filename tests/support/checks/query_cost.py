@@ -15,7 +15,7 @@ NOTIFY_LISTS = {
 }
 RATING_LISTS = {
     *("list_encounters", "list_places", "list_anonymous_ratings", "list_rating_marks"),
-    *("list_rectifications", "list_said", "list_place_figures", "list_published_places"),
+    *("list_rectifications", "list_said", "list_place_figures", "list_published_places", "list_all_places"),
 }
 
 MORE = 4

@@ -31,7 +31,7 @@ def staff(role: str, **answers: Any) -> tuple[FakeRpc, GatewayClient]:
 
 
 KNOWN: dict[str, Any] = {
-    "rating.get_own_place": {"name": {"en": "Clinic"}},
+    "rating.get_own_place": {"name": {"en": "Clinic"}, "location": {"en": "East Street"}},
     "identity.get_staff_member": {"name": "王五"},
     "identity.get_post_preview": {"name": "王五", "planned": None, "last_officer_of": None},
     "identity.list_mandates": {"received": [], "given": [MANDATE]},

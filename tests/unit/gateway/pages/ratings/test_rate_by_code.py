@@ -229,8 +229,9 @@ def test_the_answer_can_be_read_at_a_kiosk(rpc):
 def test_officers_choose_region_and_hall_from_what_their_department_has():
     known = {"regions": {"511602": {"en": "Guang'an"}}, "halls": {"civic-centre": {"en": "Civic Centre"}}}
     venue = VENUE | {"hall": "civic-centre", "department": "civil-affairs"}
+    listed = {"items": [venue | {"location": {"en": "Guang'an · Civic Centre"}}], "next": None}
     rpc, gateway = signed_in(
-        {"cases.list_places": known, "rating.list_places": {"items": [venue], "next": None}, "rating.add_place": venue},
+        {"cases.list_places": known, "rating.list_places": listed, "rating.propose_place": venue | {"similar": []}},
         roles=["officer"],
         department="civil-affairs",
     )
@@ -240,9 +241,9 @@ def test_officers_choose_region_and_hall_from_what_their_department_has():
     typed = {"zh-Hans": "诊所", "zh-Hant": "診所", "en": "Clinic", "region": "511602", "hall": "civic-centre"}
     refused = gateway.post("/department/places", data=typed | {"region": "999999"}, headers=ENGLISH)
     assert (refused.status_code, "Choose one from the list" in refused.text) == (422, True)
-    assert rpc.of("rating.add_place") == []
+    assert rpc.of("rating.propose_place") == []
     assert gateway.post("/department/places", data=typed, headers=ENGLISH).status_code == 303
-    ((_, region, hall, _),) = rpc.of("rating.add_place")
+    ((_, region, hall, _, _),) = rpc.of("rating.propose_place")
     assert (region, hall) == ("511602", "civic-centre")
 
 
