@@ -108,6 +108,7 @@ class SheetReader:
         self._read_columns = sorted(
             {(at, key) for key, indexes in self.indexes.items() for at in indexes[: self._count_read(key)]}
         )
+        self._named_at = self._read_at | {at for at, text in enumerate(self.headings.texts) if text.strip()}
         self._describe_columns()
 
     @property
@@ -147,6 +148,7 @@ class SheetReader:
                     self._doubts.ask("remark", offer("all"), line=self._remarks.pop(0))
                 if self._amounts:
                     self._note_units_beside([cell if amounts.is_only_unit(cell) else "" for cell in cells])
+                self._note_unheaded(cells)
                 self.review["rows"] += 1
                 if self._count:
                     self._count.add(Decimal(1))
@@ -189,6 +191,13 @@ class SheetReader:
         used = {at for at, _ in self._read_columns}
         for at, text in enumerate(self.headings.texts):
             if text.strip() and at not in used and not has_mark(self.headings, at, Mark.FROM_LEFT):
+                self.review["ignored"].append(name_column(self.headings, at))
+
+    def _note_unheaded(self, cells: list[str]) -> None:
+        """People write beside the last column, or in one without a heading. The review names these columns, too."""
+        for at, cell in enumerate(cells):
+            if at not in self._named_at and cell.strip() and Mark.FROM_LEFT not in get_marks(cell):
+                self._named_at.add(at)
                 self.review["ignored"].append(name_column(self.headings, at))
 
     def _count_read(self, key: str) -> int:

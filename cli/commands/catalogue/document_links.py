@@ -92,6 +92,7 @@ def _read_sheet(file: Path, reader: SheetReader, *, skips_marked: bool) -> list[
     decisions = reader.read(file, skips_marked=skips_marked)
     if reader.errors:
         refuse((f"{file}:{line}: {reason}" for line, reason in reader.errors), "changed")
+    print_errors(f"warning: {file}:{line}: {reason}" for line, reason in reader.warnings)
     return decisions
 
 

@@ -10,7 +10,7 @@ from typing import Final
 from chassis.domain.responses.families import WITHOUT_DOCUMENT
 from chassis.formats.spreadsheets import cells, csv_writer
 from chassis.formats.spreadsheets.table_reader import BrokenTable
-from cli.commands.catalogue.link_sheet import WrongRow, read_answered_rows, split_cell
+from cli.commands.catalogue.link_sheet import WrongRow, describe_unread, read_answered_rows, split_cell
 from cli.common.i18n import translate
 from services.cases.catalogue.item_result import Effect
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Effects, Links, ResultLink
@@ -43,6 +43,10 @@ _LABELS: Final = {effect: label for label, effect in _EFFECTS.items()}
 
 
 def write_sheet(rows: Iterable[FamilyRow], links: Links) -> bytes:
+    return csv_writer.write_file(_make_table(rows, links))
+
+
+def _make_table(rows: Iterable[FamilyRow], links: Links) -> list[list[str]]:
     table = [["事项名称", *_READ, "状态", "部门", _PRINTED, _RECORD_TYPE, _ONCE_PER, _BENEFIT]]
     for row in sorted(rows, key=lambda row: (list(_STATES).index(row.state), name_type(row, links), row.first.name)):
         service = row.first
@@ -55,7 +59,7 @@ def write_sheet(rows: Iterable[FamilyRow], links: Links) -> bytes:
         notes = [_name_situations(service), items, _STATES[row.state], service.department, _say_printed(row, links)]
         payment = [_RULE_LABELS.get(row.once_per, ""), row.link.benefit]
         table.append([service.name, name_type(row, links), labels, *terms, "", *notes, row.link.record_type, *payment])
-    return csv_writer.write_file(table)
+    return table
 
 
 def _say_printed(row: FamilyRow, links: Links) -> str:
@@ -74,6 +78,7 @@ class FamilySheetReader:
         self._new_types = set(filter(is_type_name, [*new_types, *(row.new_type for row in rows)]))
         self._services = {service.code: service for row in rows for service in row.services}
         self._lines: dict[str, int] = {}
+        self._printed = _make_table(rows, links)
         self.errors: list[tuple[int, str]] = []
         self.warnings: list[tuple[int, str]] = []
 
@@ -81,7 +86,7 @@ class FamilySheetReader:
         decisions = []
         optional = [_PRINTED, _RECORD_TYPE, _ONCE_PER, _BENEFIT]
         try:
-            for line, row in read_answered_rows(file, _READ, optional, skips_marked=skips_marked):
+            for line, row in read_answered_rows(file, _READ, optional, self._printed, skips_marked=skips_marked):
                 try:
                     decisions += [self._decide(line, row, code) for code in split_cell(row["事项编码"]) or [""]]
                 except WrongRow as wrong:
@@ -111,9 +116,21 @@ class FamilySheetReader:
             is_handed_back=row["交回原证"] == "是",
             record_type=self._read_record_type(row, effects),
         )
+        self._warn_of_unread(line, row, link)
         if link.pays:
             link = self._add_payment_rule(line, row, service, link)
         return FamilyDecision([service], link, name, _ANSWERS[row[_PRINTED]])
+
+    def _warn_of_unread(self, line: int, row: Mapping[str, str], link: ResultLink) -> None:
+        unused: list[str] = []
+        if WITHOUT_DOCUMENT.issuperset(dict(link.effects).values()):
+            unused += ["证照类型", "长期有效", "交回原证", _PRINTED]
+        if not link.pays:
+            unused += [_ONCE_PER, _BENEFIT]
+        filled = [heading for heading in unused if row[heading] not in ("", "否")]
+        warning = (line, describe_unread(filled))
+        if filled and warning not in self.warnings:
+            self.warnings.append(warning)
 
     def _add_payment_rule(self, line: int, row: Mapping[str, str], service: Service, link: ResultLink) -> ResultLink:
         confirmed = self._links.results.get(service.code, link)

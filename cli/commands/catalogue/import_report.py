@@ -50,9 +50,9 @@ class ImportPrinter:
     def print_readings(self) -> None:
         """Print how the tables were read, and in a dry run also their words."""
         for name, review in self._report.reviews.items():
-            # the lines below name the ignored columns, and in a dry run all
+            # the lines below name the ignored columns that have a heading, and in a dry run all
             shown = review.copy()
-            shown["ignored"] = []
+            shown["ignored"] = [column for column in review["ignored"] if not column["heading"]]
             shown["columns"] = [column for column in review["columns"] if column["is_hidden"] or not self._is_dry]
             print_review(name, shown, err=not self._is_dry)
         for table in findings.list_headings(self._report):

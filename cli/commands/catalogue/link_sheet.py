@@ -12,6 +12,8 @@ from chassis.formats.spreadsheets.layouts import Column, Layout, Match, prefer_l
 from chassis.formats.spreadsheets.review import Reason
 from chassis.formats.spreadsheets.sheet_reader import open_sheet
 from chassis.formats.spreadsheets.table_reader import BrokenTable
+from cli.commands.catalogue.unconfirmed_edits import list_unconfirmed_edits
+from cli.common.catalogue_messages import print_errors
 from cli.common.i18n import translate
 from cli.common.sheet_review import print_review, read_file
 from onehall.contracts.questions.form import Holder
@@ -50,6 +52,10 @@ def list_type_names(row: Row, links: Links) -> list[str]:
 
 
 def write_sheet(rows: Iterable[Row], links: Links) -> bytes:
+    return csv_writer.write_file(_make_table(rows, links))
+
+
+def _make_table(rows: Iterable[Row], links: Links) -> list[list[str]]:
     table = [[*_READ, "状态", "材料数", "事项举例", *_OPTIONAL, "该事项的情形"]]
     for row in rows:
         types = list_type_names(row, links)
@@ -63,7 +69,7 @@ def write_sheet(rows: Iterable[Row], links: Links) -> bytes:
         table.append(
             [row.names[0], "|".join(types), holder, "", items, *notes, parts, own_in, "|".join(situations.values())]
         )
-    return csv_writer.write_file(table)
+    return table
 
 
 def _write_part(part: Part, links: Links) -> str:
@@ -90,12 +96,14 @@ class SheetReader:
         for row in rows:
             self._services |= {Target(row.name, material.service.item): material.service for material in row.materials}
         self._lines: dict[Target, int] = {}
+        self._printed = _make_table(rows, links)
         self.errors: list[tuple[int, str]] = []
+        self.warnings: list[tuple[int, str]] = []
 
     def read(self, file: Path, *, skips_marked: bool) -> list[Decision]:
         decisions = []
         try:
-            for line, row in read_answered_rows(file, _READ, _OPTIONAL, skips_marked=skips_marked):
+            for line, row in read_answered_rows(file, _READ, _OPTIONAL, self._printed, skips_marked=skips_marked):
                 try:
                     decisions.append(self._read_decision(line, row))
                 except WrongRow as wrong:
@@ -115,9 +123,13 @@ class SheetReader:
             raise WrongRow(translate("确认 must be 是, 不关联, 撤销 or empty"))
         names = split_cell(row["证照类型"])
         own_in = self._read_situations(row.get("属于本人的情形", ""), targets)
-        written_parts = "" if names else row.get("组成部分", "")
-        if written_parts:
-            return Decision(targets, Link(own_in=own_in, parts=self._read_parts(written_parts, targets[0].name)))
+        if written_parts := row.get("组成部分", ""):
+            if names:
+                raise WrongRow(translate("a row has either 证照类型 or 组成部分; clear one of them"))
+            parts = self._read_parts(written_parts, targets[0].name)
+            if row["持证人"] and _read_holder(row["持证人"]) not in {part.holder for part in parts if part.types}:
+                self.warnings.append((line, describe_unread(["持证人"])))
+            return Decision(targets, Link(own_in=own_in, parts=parts))
         if not 0 < len(names) <= MAX_TYPES or not all(map(is_type_name, names)):
             raise WrongRow(translate("证照类型 must name 1 to 10 types, separated by |"))
         for name in names:
@@ -130,7 +142,9 @@ class SheetReader:
         for written in filter(str.strip, re.split("[;；]", cell)):
             name, _, link = written.replace("＝", "=").partition("=")
             type_names, _, holder = link.partition("=")
-            types = [find_or_make_type(self._links, type_name) for type_name in split_cell(type_names)[:MAX_TYPES]]
+            types = [find_or_make_type(self._links, type_name) for type_name in split_cell(type_names)]
+            if len(types) > MAX_TYPES or (holder.strip() and not types):
+                raise WrongRow(translate("a part with a holder must name 1 to 10 types, separated by |"))
             for known in types:
                 if known.code not in self._links.types:
                     raise WrongRow(translate("a part cannot add the type {name}").format(name=known.name["zh-Hans"]))
@@ -181,9 +195,18 @@ class _DecisionLayout(Layout):
 
 
 def read_answered_rows(
-    file: Path, required: Sequence[str], optional: Sequence[str] = (), *, skips_marked: bool
+    file: Path,
+    required: Sequence[str],
+    optional: Sequence[str] = (),
+    printed: Sequence[Sequence[str]] = (),
+    *,
+    skips_marked: bool,
 ) -> Iterator[tuple[int, dict[str, str]]]:
-    """Print the review, and yield the readable rows with an answer in 确认. Raise `BrokenTable`."""
+    """Print the review, and yield the readable rows with an answer in 确认. Raise `BrokenTable`.
+
+    `printed` is the sheet as the command prints it now. With it, we name the rows that somebody has filled in but not
+    confirmed.
+    """
     columns = [
         Column(heading, heading, [heading], is_required=heading in required) for heading in (*required, *optional)
     ]
@@ -192,11 +215,21 @@ def read_answered_rows(
         raise BrokenTable(
             0, translate("a sheet must have the headings {headings}").format(headings=", ".join(required))
         )
-    rows = sheet.rows(skips_marked=skips_marked)
-    answered = [row for row in rows if cells.folded(row["确认"]) and not row.unreadable]
+    rows: dict[int, dict[str, str]] = {}
+    for row in sheet.rows(skips_marked=skips_marked):
+        if not row.unreadable:
+            rows[row.line] = {key: csv_writer.unescape_formula(cells.folded(row[key])) for key in sheet.layout.columns}
     print_review(str(file), sheet.review)
-    for row in answered:
-        yield row.line, {key: csv_writer.unescape_formula(cells.folded(row[key])) for key in sheet.layout.columns}
+    if printed and (lines := list_unconfirmed_edits(rows, printed)):
+        warning = translate("these rows differ from the current sheet, but only 确认 is read unless it is 是: {lines}")
+        print_errors([f"warning: {file}: {warning.format(lines=', '.join(map(str, lines)))}"])
+    for line, values in rows.items():
+        if values["确认"]:
+            yield line, values
+
+
+def describe_unread(headings: Iterable[str]) -> str:
+    return translate("not read, because it does not apply to this row: {columns}").format(columns=", ".join(headings))
 
 
 def split_cell(cell: str) -> list[str]:

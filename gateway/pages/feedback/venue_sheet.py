@@ -103,7 +103,7 @@ class ReadVenues:
     @property
     def unread(self) -> list[str]:
         """The headings of columns and the names of sheets that were not read."""
-        headings = [column["heading"] for column in self.review["ignored"]]
+        headings = [column["heading"] or column["letter"] for column in self.review["ignored"]]
         return [*headings, *self.review["other_sheets"]]
 
 

@@ -206,7 +206,8 @@ class _File:
                 for line in group["lines"]:
                     self.remark(line, f"skipped: {ReviewText('en').reason(group['reason'])}")
         review["columns"] = [column for column in review["columns"] if column["key"] not in unused]
-        review["ignored"], review["faults"] = [], []
+        review["ignored"] = [column for column in review["ignored"] if not column["heading"]]
+        review["faults"] = []
         self.export.reviews[self.name] = review
 
     def _name_ignored(self, sheet: SheetReader) -> None:

@@ -306,6 +306,29 @@ def test_a_sheet_has_parts_and_situations(city, tmp_path):
     assert [city.document("flat", index)["own_in"] for index in (1, 2)] == [["kin"], ["kin"]]
 
 
+def test_no_filled_cell_of_a_sheet_is_ignored_silently(city, tmp_path):
+    city.publish(guide("flat", "租房补贴申领", "身份证（承租公房的附租赁合同）"))
+    printed, sheet = city.run()[1], tmp_path / "links.csv"
+    headings, *rows = csv.reader(printed.lstrip("\ufeff").splitlines())
+    row = dict(zip(headings, next(row for row in rows if "承租" in row[0]), strict=True))
+
+    def send(cells, beside=""):
+        sheet.write_text(f"{','.join(row)}\n{','.join((row | cells).values())},{beside}\n")
+        status, _, errors = city.run(str(sheet))
+        return status, errors
+
+    sheet.write_text(printed)
+    assert "warning" not in city.run(str(sheet))[2]
+    parts = {"组成部分": "身份证=居民身份证=申请人；租赁合同"}
+    assert "is read unless it is 是: 2" in send(parts)[1]
+    assert ", column L" in send({}, beside="请再核对")[1]
+    status, errors = send(parts | {"确认": "是", "证照类型": "居民身份证"})
+    assert (status, "clear one of them" in errors) == (2, True)
+    assert send({"确认": "是", "证照类型": "", "组成部分": "身份证=居民身份证=申请人；租赁合同==配偶"})[0] == 2
+    status, errors = send(parts | {"确认": "是", "证照类型": "", "持证人": "配偶"})
+    assert (status, "does not apply to this row: 持证人" in errors) == (0, True)
+
+
 def test_a_doubtful_situation_is_asked_about_and_stays_an_upload_until_then(city):
     situations = [{"code": "own", "name": "本人申请"}, {"code": "visit", "name": "探亲"}]
     city.publish(guide("trip", "通行签注", "往来台湾通行证") | {"situations": situations, "audience": "individual"})

@@ -108,6 +108,7 @@ def test_a_sheet_without_the_rule_warns_and_keeps_a_confirmed_one(city, tmp_path
     assert list_findings(city) == {"once-per-missing": "meal"}
     for wrong in ({"不得重复给付": "每年"}, {"不得重复给付": "每张票据"}, {"合并核查代码": "助餐"}):
         assert send(row | wrong)[0] == 2
+    assert "does not apply to this row: 不得重复给付" in send(row | {"作用": "决定", "不得重复给付": "每人"})[2]
     assert send(row | {"不得重复给付": "每人", "合并核查代码": "meals"})[0] == 0
     assert "what it pays only once" not in str(send(older))
     assert (get_rule(city, "meal"), list_findings(city)) == (("person", "meals"), {})
