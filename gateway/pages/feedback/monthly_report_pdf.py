@@ -103,8 +103,11 @@ def bar_of(count: int | None, whole: int | None) -> int:
 
 
 def _table(statistics: PublicStatistics, kind: str, translate: Catalogue) -> dict[str, Any]:
+    title, total = translate(f"public-figures.by-{kind}"), len(statistics.counted[kind])
+    if total > _MAX_ROWS:
+        title = translate("public-figures.first-rows", title=title, number=_MAX_ROWS, total=total)
     return {
-        "title": translate(f"public-figures.by-{kind}"),
+        "title": title,
         "columns": [translate(f"public-figures.{name}") for name in (kind, "rated", *_SHARES)],
         "rows": [_row(statistics, kind, row, translate) for row in statistics.counted[kind][:_MAX_ROWS]],
     }

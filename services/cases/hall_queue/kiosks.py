@@ -14,7 +14,7 @@ from services.cases.hall_queue.tickets import require_clerk, require_issuer
 
 _LIST: Final = text(
     "SELECT device, first_used_at, last_used_at FROM kiosks WHERE hall = :hall AND revoked_at IS NULL"
-    " ORDER BY last_used_at DESC, device LIMIT 200"
+    " ORDER BY last_used_at DESC, device"
 )
 _REVOKE: Final = text(
     "UPDATE kiosks SET revoked_at = coalesce(revoked_at, :now) WHERE hall = :hall AND device = :device"

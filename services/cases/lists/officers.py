@@ -18,8 +18,6 @@ from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.deadlines import OVERDUE
 
-MAX_OFFICERS: Final = 200
-
 DONE: Final = (
     *("case.accepted", "case.provisionally-accepted", "case.not-accepted", "case.correction-requested"),
     *("case.photo-requested", "case.suspended", "case.resumed", "case.step-finished", "case.approved", "case.refused"),
@@ -42,7 +40,7 @@ _OFFICERS: Final = f"""
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM :department OR 'officer' <> ALL (post.roles))
         )
-    ORDER BY is_system DESC, name, subject LIMIT :most_officers
+    ORDER BY is_system DESC, name, subject
 """  # noqa: S608 - the text has no user input
 LIST: Final = Prepared("officers", _OFFICERS)
 # the actions of a system are those of its officials, whose subjects begin with the system (`roles.official_of`)
@@ -97,4 +95,4 @@ def require_officers(tx: Transaction, accounts: Collection[str]) -> None:
 def values_of(tx: Transaction) -> dict[str, Any]:
     """Return the values for `LIST` and `WITH_STATISTICS`."""
     times = {"since": tx.now - ACTIVE_WITHIN, "midnight": start_of(day_of(tx.now))}
-    return {**department_values(tx.actor), "area": area_of(tx.actor), "most_officers": MAX_OFFICERS, **times}
+    return {**department_values(tx.actor), "area": area_of(tx.actor), **times}

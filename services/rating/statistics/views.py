@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
-from typing import Any, Final
+from typing import Any
 
 from chassis.domain.small_count_suppression import Share, Suppression
 from services.rating.domain import ItemStatistics
 from services.rating.rating_record import GOOD
 from services.rating.statistics.counters import BY_DEFAULT, SCORES, UNNAMED
 from services.rating.statistics.store import SUMS, Counts
-
-MAX_ROWS: Final = 200
 
 
 def row_view(row: Counts, columns: Sequence[str], hiding: Suppression) -> dict[str, Any]:
@@ -87,7 +85,7 @@ def ranked(rows: Iterable[Counts], columns: Sequence[str], hiding: Suppression) 
     worths = [worth for worth, _, _ in found]
     return [
         row_view(row, columns, hiding) | {"rank": None if worth is None else worths.index(worth) + 1}
-        for worth, _, row in found[:MAX_ROWS]
+        for worth, _, row in found
     ]
 
 

@@ -46,6 +46,7 @@ async def list_printable(page: ThisPage) -> Response:
         certificates=[each for each in certificates["items"] if each["status"] == "valid"],
         decisions=[each for each in filed["items"] if _has_decision_to_print(each, certified)],
         receipts=[each for each in filed["items"] if each["status"] in OPEN],
+        has_more=bool(certificates["next"] or filed["next"]),
         fault="",
     )
 

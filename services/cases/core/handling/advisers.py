@@ -23,7 +23,7 @@ _ADVISERS: Final = Prepared(
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM case_staff.department OR 'officer' <> ALL (post.roles))
         )
-    ORDER BY department, subject LIMIT 1000
+    ORDER BY department, subject
     """,  # noqa: S608 - the text is our own
 )
 

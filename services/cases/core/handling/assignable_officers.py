@@ -91,7 +91,7 @@ COLLEAGUES = Prepared(
     SELECT subject, coalesce(nullif(name, ''), subject) AS name, username, EXISTS (
         SELECT FROM case_reservations AS kept WHERE kept.number = :number AND kept.sequence = :sequence
             AND kept.officer = case_staff.subject AND kept.until > :now
-    ) AS is_looking {_ASSIGNABLE} ORDER BY is_system DESC, subject LIMIT 200
+    ) AS is_looking {_ASSIGNABLE} ORDER BY is_system DESC, subject
     """,  # noqa: S608 - the text is our own
 )
 _IS_COLLEAGUE = text(f"SELECT is_system {_ASSIGNABLE} AND subject = :subject")

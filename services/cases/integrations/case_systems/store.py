@@ -21,7 +21,7 @@ _SYSTEMS: Final = text(
     f" (SELECT count(*) FROM cases WHERE {_HAS} AND {in_area()}) AS open"
     " FROM case_staff WHERE is_system AND department = :department"
     " AND (CAST(:area AS text) IS NULL OR starts_with(:area, area) OR starts_with(area, :area))"
-    " ORDER BY name, subject LIMIT 200"
+    " ORDER BY name, subject"
 )
 _CHOOSE: Final = text(
     "INSERT INTO system_choices (item, system) SELECT unnest(CAST(:items AS text[])), :system"

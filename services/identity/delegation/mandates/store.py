@@ -20,7 +20,6 @@ from services.identity.delegation.mandates.domain import AUTHORISATION, GUARDIAN
 from services.identity.delegation.mandates.tables import mandates
 
 _ROW = [mandates.c[field.name] for field in fields(Mandate)]
-_MAX_LISTED = 200
 _MAX_PRINCIPALS = 30
 """How many people an access token names at most. It has to fit into an HTTP header."""
 _REPLACE_INDEXES = text(
@@ -118,12 +117,7 @@ def list_of(session: Session, subject: str, *conditions: ColumnElement[bool]) ->
     )
     is_mine = (mandates.c.principal == subject) | (mandates.c.agent == subject) | _is_named(subject)
     found = select(*_ROW, principal.c.name.label("principal_name"), agent.c.name.label("agent_name"))
-    found = (
-        found.select_from(joined)
-        .where(is_mine, *conditions)
-        .order_by(mandates.c.created_at.desc(), mandates.c.id)
-        .limit(_MAX_LISTED)
-    )
+    found = found.select_from(joined).where(is_mine, *conditions).order_by(mandates.c.created_at.desc(), mandates.c.id)
     return [_named(row) for row in session.execute(found)]
 
 

@@ -33,9 +33,6 @@ from services.identity.people.persons.assurance_levels import require_person
 from services.identity.people.persons.tables import registry_checks
 from services.identity.people.staff.tables import office_posts
 
-MAX_ROWS: Final = 1_000
-"""How many rows of each table a person gets at most in their data export."""
-
 _TABLES: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
     "consents": (tables.consents.c.subject, ("client_id", "scopes", "given_at")),
     "sessions": (tables.browser_sessions.c.subject, ("channel", "browser", "signed_in_at", "seen_at", "amr")),
@@ -134,7 +131,7 @@ def _rows(session: Session, whose: Column[Any], subject: str, names: tuple[str, 
     table: Table = whose.table
     columns = [table.c[name] for name in names]
     times = [column for column in columns if isinstance(column.type, DateTime)]
-    found = select(*columns).where(whose == subject).order_by(*times, *table.primary_key).limit(MAX_ROWS)
+    found = select(*columns).where(whose == subject).order_by(*times, *table.primary_key)
     return [{name: _plain(value) for name, value in row._mapping.items()} for row in session.execute(found)]
 
 
