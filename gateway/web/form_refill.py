@@ -3,13 +3,11 @@ scripts."""
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass, field
-from html import escape
-from html.parser import HTMLParser
 from urllib.parse import urlsplit
+
+from gateway.web.form_parser import CHOSEN, ParsedPage, Tag, apply_changes, is_skipped, show
 
 Typed = Sequence[tuple[str, str]]
 
@@ -45,81 +43,10 @@ NOT_TYPED = OF_QUESTIONS | {
     *("close", "demo", "newer", "outcome", "rate", "remove", "reply", "show", "sure", "use-colour"),
     *("confirm", "form", "situations", "state", "tick_all"),
     *("no_link", "publish", "resume", "revisit", "stop", "take_back"),
-    *("asks_situations", "chat", "split"),
+    *("asks_situations", "chat", "failed", "split"),
 }
 """The names of hidden fields and buttons on our pages. Nobody has typed their values, so they are not shown to people
 as something that they have typed."""
-
-_CHOSEN = ("radio", "checkbox")
-_SKIPPED_TYPES = ("submit", "button", "image", "reset", "file", "password", "hidden")
-_CODE = "one-time-code"
-
-
-@dataclass(eq=False)
-class _Tag:
-    """An HTML tag and its position in the page. Its `attributes` can be changed before the page is written again. For a
-    text area, `inner_end` is the end of its text."""
-
-    name: str
-    attributes: dict[str, str | None]
-    start: int
-    end: int
-    form: str = ""
-    ancestors: tuple[_Tag, ...] = ()
-    options: list[_Tag] = field(default_factory=list)
-    inner_end: int = 0
-    text: str | None = None
-
-    @property
-    def kind(self) -> str:
-        return self.attributes.get("type") or "text" if self.name == "input" else self.name
-
-    def __str__(self) -> str:
-        attributes = (name if value is None else f'{name}="{escape(value)}"' for name, value in self.attributes.items())
-        return f"<{' '.join((self.name, *attributes))}>"
-
-    def tick(self, attribute: str, *, is_on: bool) -> None:
-        self.attributes.pop(attribute, None)
-        if is_on:
-            self.attributes[attribute] = None
-
-
-class _Page(HTMLParser):
-    def __init__(self, html: str) -> None:
-        super().__init__()
-        self.forms: dict[str, _Tag] = {}
-        self.controls: list[_Tag] = []
-        self._lines = [0, *(found.end() for found in re.finditer("\n", html))]
-        self._ancestors: list[_Tag] = []
-        self._open = ""
-        self.feed(html)
-        self.close()
-
-    def _offset(self) -> int:
-        line, column = self.getpos()
-        return self._lines[line - 1] + column
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        start = self._offset()
-        made = _Tag(tag, dict(attrs), start, start + len(self.get_starttag_text() or ""))
-        if tag == "form":
-            self._open = made.attributes.get("id") or f"#{start}"
-            self.forms[self._open] = made
-        elif tag in ("details", "fieldset"):
-            self._ancestors.append(made)
-        elif tag == "option" and self.controls:
-            self.controls[-1].options.append(made)
-        elif tag in ("input", "textarea", "select", "button"):
-            made.form, made.ancestors = made.attributes.get("form") or self._open, tuple(self._ancestors)
-            self.controls.append(made)
-
-    def handle_endtag(self, tag: str) -> None:
-        if tag == "form":
-            self._open = ""
-        elif tag in ("details", "fieldset") and self._ancestors:
-            self._ancestors.pop()
-        elif tag == "textarea" and self.controls:
-            self.controls[-1].inner_end = self._offset()
 
 
 def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[str, list[str]]:
@@ -129,7 +56,7 @@ def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[s
     Hidden fields keep the values of the page. Passwords, codes and files are never filled in. `besides` is HTML to add
     to the form.
     """
-    page = _Page(html)
+    page = ParsedPage(html)
     form = _form_of(page, sent_to, typed)
     posted = {name for name, _ in typed}
     base = BASE | {VERSION} if "_read" in posted else BASE
@@ -144,31 +71,27 @@ def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[s
         if name in base and base & posted:
             # a field that was not posted stays empty: the new text's checksums would hide a conflict
             control.attributes["value"] = values[name][0] if values[name] else ""
-        if _is_skipped(control):
+        if is_skipped(control):
             continue
         if _fill(control, values, left):
             placed.add(control)
-        left[name] = left.get(name, [])[1:] if control.kind not in (*_CHOSEN, "select") else []
+        left[name] = left.get(name, [])[1:] if control.kind not in (*CHOSEN, "select") else []
     for control in placed:
-        _show(control)
-    for control in filter(_is_skipped, controls):
+        show(control)
+    for control in filter(is_skipped, controls):
         # these values were not typed, or are not stored. For a file, some browsers send its name
         left.pop(control.attributes["name"] or "", None)
     added = [(page.forms[form].end, besides)] if form in page.forms else []
-    return _apply_changes(html, added, controls), _texts(
+    return apply_changes(html, added, controls), _texts(
         [(name, value) for name, texts in left.items() for value in texts], typed
     )
 
 
-def _is_skipped(control: _Tag) -> bool:
-    return control.kind in _SKIPPED_TYPES or control.attributes.get("autocomplete") == _CODE
-
-
-def _fill(control: _Tag, values: dict[str, list[str]], left: dict[str, list[str]]) -> bool:
+def _fill(control: Tag, values: dict[str, list[str]], left: dict[str, list[str]]) -> bool:
     """Put the typed value into a field, checkbox or list. Return whether it now shows something that somebody has typed
     or chosen."""
     name = control.attributes["name"] or ""
-    if control.kind in _CHOSEN:
+    if control.kind in CHOSEN:
         is_on = (control.attributes.get("value") or "on") in values.get(name, ())
         control.tick("checked", is_on=is_on)
         return is_on
@@ -184,18 +107,7 @@ def _fill(control: _Tag, values: dict[str, list[str]], left: dict[str, list[str]
     return bool(left[name][0])
 
 
-def _show(control: _Tag) -> None:
-    """Make a field visible: open the collapsed parts of the page around it, and show the question that it belongs
-    to."""
-    for each in control.ancestors:
-        if each.name == "details":
-            each.tick("open", is_on=True)
-        elif "data-show-if" in each.attributes:
-            each.tick("hidden", is_on=False)
-            each.tick("disabled", is_on=False)
-
-
-def _form_of(page: _Page, sent_to: str, typed: Typed) -> str | None:
+def _form_of(page: ParsedPage, sent_to: str, typed: Typed) -> str | None:
     """Return the key of the form on the page that is posted to the path `sent_to`. If there are several, prefer the one
     with the button that was pressed, and then the one with most of the typed fields."""
     pressed, names = set(typed), {name for name, _ in typed}
@@ -215,19 +127,6 @@ def _form_of(page: _Page, sent_to: str, typed: Typed) -> str | None:
 
 def _is_like(url: str | None, sent_to: str) -> bool:
     return urlsplit(url or "").path == sent_to
-
-
-def _apply_changes(html: str, added: list[tuple[int, str]], controls: list[_Tag]) -> str:
-    ancestors = {each for control in controls for each in control.ancestors}
-    changes = [(offset, offset, text) for offset, text in added]
-    for tag in (*controls, *ancestors, *(option for control in controls for option in control.options)):
-        changes.append((tag.start, tag.end, str(tag)))
-        if tag.text is not None:
-            # HTML parsers drop a line break right after the tag, so write another one
-            changes.append((tag.end, tag.inner_end, "\n" + escape(tag.text)))
-    for start, end, text in sorted(changes, reverse=True):
-        html = html[:start] + text + html[end:]
-    return html
 
 
 def leftover(typed: Typed) -> list[str]:

@@ -41,7 +41,7 @@ from gateway.http import user_agent
 from gateway.http.user_agent import can_save
 from gateway.i18n import CATALOGUES, LANGUAGES, UNTRANSLATED, first_supported, is_language, preferred
 from gateway.rpc.calls import Method, P, Result
-from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout
+from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout, refused_forms
 from gateway.web.district import District
 from gateway.web.error_summary import with_field_names
 from gateway.web.form_recovery import OpenedByAnother, UnsentForm
@@ -322,6 +322,7 @@ class Page:
             tour=find_tour_bar(self.request),
             **values,
         )
+        html = refused_forms.with_entries(html, self.request, status)
         html = form_rewriting.with_lengths(self._with_what_was_typed(html), self.translate)
         html = with_field_names(html, self.translate)
         if not can_save(self.request.headers.get("user-agent")):
