@@ -106,7 +106,8 @@ class Finding:
         if self.code not in ("part-fails", "database-fails"):
             return None
         part = self.values.get("part", "database")
-        for key in (f"remedy.{part}.{self.values['fault']}", f"remedy.{part}"):
+        fault = str(self.values["fault"])
+        for key in (f"remedy.{part}.{fault}", f"remedy.{part}.{_classify_fault(fault)}", f"remedy.{part}"):
             if has_text(key):
                 return format_text(key, self.values, language)
         return None
@@ -168,6 +169,17 @@ def _describe_fault(code: str, language: str) -> str:
 def is_out_of_reach(code: str) -> bool:
     """Whether an error code says that a server takes no connections, as one that is stopped does."""
     return _SAME_FAULT.get(code, code) in ("no-connection", "refuses-connections", "connection-lost")
+
+
+def is_smtp_refusal(code: str) -> bool:
+    """Whether an error code ends with a mail server's reply code, as `greeting 554` does."""
+    return code.rpartition(" ")[2].isdecimal()
+
+
+def _classify_fault(code: str) -> str:
+    if is_out_of_reach(code):
+        return "out-of-reach"
+    return "refusal" if is_smtp_refusal(code) else "other"
 
 
 def has_text(key: str) -> bool:

@@ -205,7 +205,7 @@ class Mail:
         except (smtplib.SMTPException, OSError) as error:
             if smtp is not None:
                 smtp.close()
-            raise Unavailable(type(error).__name__) from error
+            raise Unavailable(_describe_failure(error)) from error
         return smtp
 
     def _start_tls(self, smtp: SmtpConnection) -> None:
@@ -218,6 +218,15 @@ class Mail:
     @cached_property
     def _tls(self) -> ssl.SSLContext:
         return system_authorities()
+
+
+def _describe_failure(error: Exception) -> str:
+    """Return the error code for a connection that could not be opened. If the server has refused, it has the reply
+    code, which shows operators that the server runs."""
+    if not isinstance(error, smtplib.SMTPResponseException) or error.smtp_code < 400:
+        return type(error).__name__
+    step = "login" if isinstance(error, smtplib.SMTPAuthenticationError) else "greeting"
+    return f"{step} {error.smtp_code}"
 
 
 def deliver(smtp: SmtpConnection, sender: str, recipient: str, mail: bytes) -> None:
