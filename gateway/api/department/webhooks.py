@@ -50,8 +50,8 @@ async def list_deliveries(
 
 @router.post("/deliveries/{delivery:id}/retry", status_code=202, response_model=Delivery)
 async def retry_delivery(services: Services, actor: Subscriber, name: str, delivery: int) -> Response:
-    """Send an event again whose delivery has failed for good. Later events of its case may already have arrived:
-    compare `sequence`."""
+    """Send an event again whose last attempt has failed, without waiting for the next one. If it has failed for
+    good, later events of its case may already have arrived: compare `sequence`."""
     return JSONResponse(await services.by(actor).call(cases.retry_delivery, name, delivery), 202)
 
 

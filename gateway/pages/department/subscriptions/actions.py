@@ -35,6 +35,7 @@ _REFUSALS: Final = (
     errors.ReplayUnderWay,
     errors.SubscriptionEnded,
     errors.TooManyWaiting,
+    errors.WebhookJustResumed,
     errors.WebhookTestUnderWay,
 )
 _FIELD_OF_ACTION: Final = {"replay": "since", "url": "url", "add-client": "client_name"}

@@ -67,8 +67,13 @@ def resume_webhook(tx: Transaction, name: str) -> None:
 
 
 def retry_delivery(tx: Transaction, name: str, delivery: int) -> dict[str, Any]:
-    """Send a failed delivery again, with the full number of attempts."""
-    failed = _require_delivery(tx, _require_active(tx, name), delivery)
+    """Send a delivery again whose last attempt has failed, with the full number of attempts."""
+    subscription = _require_active(tx, name)
+    failed = _require_delivery(tx, subscription, delivery)
+    if failed.awaits_retry:
+        if not _end_rest(tx, subscription):
+            raise WebhookJustResumed(name)
+        return _retry_early(tx, subscription, failed)
     if failed.status != queries.FAILED:
         raise DeliveryNotFailed(str(delivery), queries.shown_status(failed.status))
     return _retry(tx, failed)
@@ -84,10 +89,12 @@ def resend_delivery(tx: Transaction, name: str, delivery: int) -> dict[str, Any]
     """Send the event of a delivery again, and return the delivery that does so.
 
     An event that has arrived is sent as a replay, because its receiver would drop it as a duplicate. One that is on its
-    way is not sent twice.
+    way is not sent twice, but does not wait for its next attempt.
     """
     subscription = _require_active(tx, name)
     original = _require_delivery(tx, subscription, delivery)
+    if original.awaits_retry and _end_rest(tx, subscription):
+        return _retry_early(tx, subscription, original)
     if unfinished := store.find_unfinished(tx.session, subscription.id, original.event_id):
         return queries.delivery_view(unfinished)
     if original.status == queries.FAILED:
@@ -105,6 +112,19 @@ def _require_delivery(tx: Transaction, subscription: Subscription, delivery: int
 def _retry(tx: Transaction, failed: store.Delivery) -> dict[str, Any]:
     store.request(tx.session, failed.id)
     return queries.delivery_view(failed) | {"status": queries.PENDING, "finished_at": None}
+
+
+def _end_rest(tx: Transaction, subscription: Subscription) -> bool:
+    """Return False if the endpoint must rest on, because its rest was ended less than `RESUME_PAUSE` ago."""
+    webhook = store.load(tx.session, subscription.id)
+    if webhook is None or webhook.rests_until is None:
+        return True
+    return store.end_rest(tx.session, subscription.id, tx.now, tx.now - RESUME_PAUSE)
+
+
+def _retry_early(tx: Transaction, subscription: Subscription, waiting: store.Delivery) -> dict[str, Any]:
+    store.send_first(tx.session, subscription.id, waiting.id, tx.now)
+    return queries.delivery_view(waiting) | {"attempts": 0, "next_attempt_at": time_view(tx.now)}
 
 
 def send_test(tx: Transaction, name: str) -> dict[str, Any]:

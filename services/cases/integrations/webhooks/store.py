@@ -25,6 +25,11 @@ class Delivery:
     next_attempt_at: datetime | None
     finished_at: datetime | None
 
+    @property
+    def awaits_retry(self) -> bool:
+        """Whether an attempt has failed, and a further one is scheduled."""
+        return self.attempts > 0 and self.next_attempt_at is not None
+
 
 # each status is counted separately, because each has its own partial index
 _LOAD = text(
@@ -50,6 +55,16 @@ _END_PAUSE = text(
 )
 _RETRY_NOW = text(
     "UPDATE webhook_deliveries SET next_attempt_at = :now WHERE subscription = :subscription AND next_attempt_at > :now"
+)
+# before all others, because a failing endpoint gets one request at a time
+_SEND_FIRST = text(
+    "UPDATE webhook_deliveries SET attempts = 0, next_attempt_at = LEAST(:now, ("
+    "SELECT min(next_attempt_at) - interval '1 millisecond' FROM webhook_deliveries WHERE subscription = :subscription"
+    ")) WHERE id = :id"
+)
+_END_REST = text(
+    "UPDATE webhooks SET rests_until = NULL, resumed_at = :now"
+    " WHERE subscription = :subscription AND (resumed_at IS NULL OR resumed_at <= :since)"
 )
 # leave out an event that is due within a second: it may be being sent now, and that attempt would schedule it again
 _MARK_FAILED = text(
@@ -159,6 +174,16 @@ def resume(session: Session, subscription: str, now: datetime, since: datetime) 
         return False
     session.execute(_RETRY_NOW, {"subscription": subscription, "now": now})
     return True
+
+
+def end_rest(session: Session, subscription: str, now: datetime, since: datetime) -> bool:
+    """Allow one request to an endpoint that rests after failures. Return False if it was resumed after `since`."""
+    return session.execute(_END_REST, {"subscription": subscription, "now": now, "since": since}).rowcount == 1
+
+
+def send_first(session: Session, subscription: str, delivery: int, now: datetime) -> None:
+    """Make a delivery that awaits a retry the next one to be sent, with the full number of attempts."""
+    session.execute(_SEND_FIRST, {"subscription": subscription, "id": delivery, "now": now})
 
 
 def pause(session: Session, subscription: str, now: datetime) -> None:

@@ -29,6 +29,7 @@ from onehall.contracts.errors import (
     TooManyNewSubscriptions,
     TooManySubscriptions,
     TooManyWaiting,
+    WebhookJustResumed,
     WebhookTestUnderWay,
 )
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -775,6 +776,28 @@ def test_an_event_that_has_arrived_is_sent_again_as_one_replay(do, rows, organis
 
     rows(finish, status="failed", id=sent["id"])
     assert do(webhook_commands.resend_delivery, organisation, name, sent["id"]) == copy, "its replay is on its way"
+
+
+def test_an_event_that_waits_for_its_next_attempt_is_sent_at_once(do, rows, organisation, hooked, name):
+    sent = do(webhook_commands.send_test, organisation, name)
+
+    def fail():
+        later = "now() + interval '8 hours'"
+        wait = f"UPDATE webhook_deliveries SET status = 'pending', attempts = 9, next_attempt_at = {later}"  # noqa: S608
+        rows(f"{wait} WHERE id = :id RETURNING id", id=sent["id"])
+        rest = f"UPDATE webhooks SET failures = 9, rests_until = {later}"  # noqa: S608
+        rows(f"{rest} WHERE subscription = :id RETURNING failures", id=hooked["id"])
+
+    fail()
+    do(webhook_commands.retry_delivery, organisation, name, sent["id"])
+    (delivery,) = do(webhook_queries.list_deliveries, organisation, name, None, None, 10)["items"]
+    assert datetime.fromisoformat(delivery["next_attempt_at"]) <= datetime.now(UTC)
+    assert (delivery["attempts"], delivery["replay"]) == (0, None)
+    assert do(webhook_queries.get_webhook, organisation, name)["rests_until"] is None
+
+    fail()
+    with pytest.raises(WebhookJustResumed):
+        do(webhook_commands.retry_delivery, organisation, name, sent["id"])
 
 
 @pytest.fixture

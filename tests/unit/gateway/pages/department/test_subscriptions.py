@@ -163,9 +163,16 @@ def test_a_secret_is_shown_once_and_a_reload_does_not_rotate_again():
     assert (client.post(HERE, data=confirmed).status_code, rpc.of("cases.rotate_secret")) == (303, [])
 
 
-def test_a_second_press_for_a_failed_event_does_not_replay_it():
+@pytest.mark.parametrize(
+    "state",
+    [
+        {"status": "failed", "attempts": 11, "next_attempt_at": None},
+        {"status": "pending", "attempts": 1, "next_attempt_at": "2026-11-01T03:03:04Z"},
+    ],
+)
+def test_a_failing_event_can_be_sent_again_and_a_second_press_does_not_replay_it(state):
     failed = {"id": 7, "type": "case.closed", "subject": "s", "case": "1", "at": "2026-11-01T02:03:04Z"}
-    failed |= {"status": "failed", "is_replay": False, "attempts": 11, "status_code": 500}
+    failed |= state | {"is_replay": False, "status_code": 500}
     webhook = WEBHOOK | {
         "status": "active",
         "pending": 0,
