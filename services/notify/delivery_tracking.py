@@ -63,7 +63,9 @@ _EVENTS = {
 _FAILED = """
     status = 'failed' AND listed_in IS NULL
     -- messages that nobody needed any more, or to people without such an address, are no failures
-    AND last_error NOT IN ('expired', 'NotWanted', 'no-address', 'NoAddress')
+    AND (last_error NOT IN ('expired', 'NotWanted', 'no-address', 'NoAddress')
+        -- but an operator waits for a test message
+        OR channel LIKE 'test-%')
     -- a refused text is listed once by itself, and its news was sent on another channel
     AND last_error NOT LIKE 'text %'
 """

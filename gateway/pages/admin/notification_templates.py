@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Annotated, Any, Final
+from urllib.parse import urlencode
 
 from fastapi import Query
 from starlette.datastructures import FormData
@@ -89,6 +90,10 @@ async def _page(
         fields=known["fields"],
         versions=known["versions"],
         in_use=known["in_use"],
+        shared=known["shared"],
+        overriding=known["overriding"],
+        is_converted="converted" in page.request.query_params,
+        unchanged=page.request.query_params.getlist("unchanged"),
         faults=errors or {},
         preview=preview,
         number=text_in(posted, "number")[:MAX_NUMBER_LENGTH] if posted else "",
@@ -124,10 +129,14 @@ async def change_text(page: ThisPage, event: str, channel: Channel = "") -> Resp
             for field_error in error.faults
         }
         return await _page(page, event, channel, 422, form, errors)
+    result = [("unchanged", language) for language in saved["unchanged"]]
+    if saved["is_converted"]:
+        result.append(("converted", "1"))
+    done = "saved"
     if action == "test":
-        await page.call(notify.send_test_text, event, channel, saved["version"], posted["number"] or None)
-        return RedirectResponse(f"{url}&done=sent", 303)
-    return RedirectResponse(f"{url}&done=saved", 303)
+        obstacle = await page.call(notify.send_test_text, event, channel, saved["version"], posted["number"] or None)
+        done = obstacle or "sent"
+    return RedirectResponse(f"{url}&{urlencode([*result, ('done', done)])}", 303)
 
 
 def _version_in(form: FormData, name: str) -> int | None:

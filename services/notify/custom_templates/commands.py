@@ -12,11 +12,13 @@ from chassis.db.database import Session
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
 from services.notify.channels.sms_segments import split
-from services.notify.custom_templates import store, validation
+from services.notify.contact_and_case_client import Contact
+from services.notify.custom_templates import store, translations, validation
 from services.notify.custom_templates.store import EVERYWHERE, Text
 from services.notify.domain import CHANNELS, INBOX, MAIL, SMS
 from services.notify.kinds.table import OF_NOBODY, kind_of
 from services.notify.locales import LOCALES
+from services.notify.preferences.store import list_offered
 from services.notify.rendering import CaseState, ItemNames, Topic, events, render_as, shipped
 
 EDITABLE_CHANNELS = (EVERYWHERE, *(name for name, channel in CHANNELS.items() if channel.has_own_texts))
@@ -62,21 +64,28 @@ def list_texts(session: Session, actor: Actor) -> list[dict[str, Any]]:
 
 def get_text(session: Session, actor: Actor, event: str, channel: str) -> dict[str, Any]:
     """Return what an operator needs to edit the text of a channel: its newest version, the list of its versions, and
-    the fields that it may contain."""
-    _require_editable(actor, event, channel)
+    the fields that it may contain.
+
+    `shared` is the version in use for all channels, which a channel without one of its own uses. `overriding` are the
+    channels that have one.
+    """
+    require_editable(actor, event, channel)
     versions = store.list_versions(session, event, channel)
     newest = store.find(session, event, versions[0].version) if versions else None
     published = _in_use(store.list_published(session), event)
     in_use = published.get(channel)
+    shared = published.get(EVERYWHERE)
     kind = kind_of(event)
     # operators can still withdraw a text for all channels that was published before this event was sent in a list
     channels = [INBOX, *({EVERYWHERE} & published.keys())] if kind.is_in_work_digest else EDITABLE_CHANNELS
     return {
         "channels": list(channels),
-        "texts": newest.texts if newest else _beginning(event, channel),
+        "texts": newest.texts if newest else _beginning(event, channel, shared),
         "approved": newest.approved if newest else {},
         "fields": list(kind.fields),
         "in_use": in_use.version if in_use else None,
+        "shared": _version(shared),
+        "overriding": sorted(published.keys() - {EVERYWHERE}),
         "versions": [
             {"version": row.version, "saved_at": row.saved_at.isoformat(), "is_in_use": row.version == _version(in_use)}
             for row in versions
@@ -84,10 +93,10 @@ def get_text(session: Session, actor: Actor, event: str, channel: str) -> dict[s
     }
 
 
-def _beginning(event: str, channel: str) -> dict[str, Mapping[str, str]]:
-    """Return the texts that came with the release, with which an operator begins to write a new one. For a text
-    message, the text is only the subject and the link."""
-    texts = {locale: shipped(event, locale) for locale in LOCALES}
+def _beginning(event: str, channel: str, shared: Text | None) -> Mapping[str, Mapping[str, str]]:
+    """Return the texts that a channel without any of its own uses: those for all channels, or else the release's. For a
+    text message, the text is only the subject and the link."""
+    texts = shared.texts if shared else {locale: shipped(event, locale) for locale in LOCALES}
     if channel != SMS:
         return texts
     return {
@@ -110,18 +119,28 @@ def save_text(
     Optimistic locking: `revision` is the newest version that the author has read, or `SHIPPED`. Raise `TextChanged` if
     there is a newer one by now. If that has the same text, nothing happens, because a form may be sent twice.
     """
-    _require_editable(actor, event, channel)
+    require_editable(actor, event, channel)
     _require_own_words(event, channel)
     cleaned = validation.require_texts(event, texts)
     validation.require_readable(event, cleaned)
-    written = Text(event, channel, 0, cleaned, _approved(approved))
+    approved_templates = _approved(approved)
     store.lock_event(session, event)
+    revised = translations.revise(_load_opened(session, event, channel, revision), cleaned)
+    written = Text(event, channel, 0, revised.texts, approved_templates)
+    languages = {"is_converted": revised.is_converted, "unchanged": revised.unchanged}
     newest = store.find_newest(session, event, channel)
     if (newest.version if newest else SHIPPED) != revision:
         if newest and (newest.texts, newest.approved) == (written.texts, written.approved):
-            return {"version": newest.version}
+            return {"version": newest.version} | languages
         raise TextChanged("text", event, newest.version if newest else SHIPPED)
-    return {"version": store.save(session, written, actor.subject)}
+    return {"version": store.save(session, written, actor.subject)} | languages
+
+
+def _load_opened(session: Session, event: str, channel: str, revision: int) -> Mapping[str, Mapping[str, str]]:
+    """Return the texts that the form of this revision has shown."""
+    if opened := store.find(session, event, revision):
+        return opened.texts
+    return _beginning(event, channel, store.list_published(session).get((event, EVERYWHERE)))
 
 
 def publish_text(
@@ -132,7 +151,7 @@ def publish_text(
     `instead_of` is the version that the operator has seen in use, or `SHIPPED`. Raise `TextChanged` if another one is
     in use by now.
     """
-    _require_editable(actor, event, channel)
+    require_editable(actor, event, channel)
     store.lock_event(session, event)
     in_use = _version(store.list_published(session).get((event, channel)))
     if (in_use or SHIPPED) not in (instead_of, version or SHIPPED):
@@ -146,7 +165,7 @@ def publish_text(
 def send_test(session: Session, actor: Actor, event: str, channel: str, version: int, number: str | None) -> None:
     """Send a version of a text to the operator as a test. The message is about their own case `number`, or about an
     invented one."""
-    _require_editable(actor, event, channel)
+    require_editable(actor, event, channel)
     if store.find(session, event, version) is None:
         raise NotFound("text", str(version))
     item = item_of(session, actor, number)
@@ -160,6 +179,16 @@ def send_test(session: Session, actor: Actor, event: str, channel: str, version:
         "version": version,
     }
     session.execute(_ADD_TEST, row)
+
+
+def find_test_obstacle(session: Session, channel: str, contact: Contact | None) -> str | None:
+    """Return why an operator with this `contact` cannot get a test message, or None if they can."""
+    sent_by = _sent_by(channel)
+    if sent_by == SMS and SMS not in list_offered(session):
+        return "no-provider"
+    if contact is None or not contact.address_of(CHANNELS[sent_by]):
+        return f"no-{sent_by}"
+    return None
 
 
 def _sent_by(channel: str) -> str:
@@ -227,7 +256,7 @@ def _in_use(published: Mapping[tuple[str, str], Text], event: str) -> dict[str, 
     return {channel: text for channel, text in own.items() if channel in (EVERYWHERE, INBOX)}
 
 
-def _require_editable(actor: Actor, event: str, channel: str) -> None:
+def require_editable(actor: Actor, event: str, channel: str) -> None:
     _require_operator(actor)
     if event not in offered():
         raise NotFound("text", str(event)[:64])

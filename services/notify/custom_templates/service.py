@@ -13,9 +13,9 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.service import Service
 from onehall.contracts.errors import ServiceError
 from services.notify import template_versions
-from services.notify.contact_and_case_client import directory_of
-from services.notify.custom_templates import commands
-from services.notify.custom_templates.validation import EXAMPLE_NUMBER
+from services.notify.contact_and_case_client import DirectoryUnavailable, directory_of
+from services.notify.custom_templates import commands, translations
+from services.notify.custom_templates.validation import EXAMPLE_NUMBER, require_texts
 from services.notify.settings import NotifySettings
 
 log = logging.getLogger(__name__)
@@ -68,8 +68,9 @@ class TextEntrypoints(Service):
         """Return a text in every language as people would get it. It is about the operator's own case `number`, or
         about an invented one."""
         with self.database.transaction() as session:
-            commands.get_text(session, self.actor, event, channel)
+            opened = commands.get_text(session, self.actor, event, channel)["texts"]
             item = commands.item_of(session, self.actor, number)
+        texts = translations.revise(opened, require_texts(event, texts)).texts
         base_url = self.settings.base_url
         if not number or not item:
             return commands.preview(event, channel, texts, None, {}, base_url, EXAMPLE_NUMBER)
@@ -90,6 +91,15 @@ class TextEntrypoints(Service):
             commands.publish_text(session, self.actor, event, channel, version, instead_of)
 
     @rpc
-    def send_test_text(self, event: str, channel: str, version: int, number: str | None = None) -> None:
+    def send_test_text(self, event: str, channel: str, version: int, number: str | None = None) -> str | None:
+        """Send a version to the operator. If that is impossible, return why."""
+        commands.require_editable(self.actor, event, channel)
+        try:
+            contact = directory_of(self.settings).contacts([self.actor.subject]).get(self.actor.subject)
+        except DirectoryUnavailable:
+            return "unavailable"
         with self.database.transaction() as session:
-            commands.send_test(session, self.actor, event, channel, version, number)
+            obstacle = commands.find_test_obstacle(session, channel, contact)
+            if obstacle is None:
+                commands.send_test(session, self.actor, event, channel, version, number)
+            return obstacle

@@ -10,12 +10,15 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from services.notify import delivery_tracking
 from services.notify import store as messages
+from services.notify.contact_and_case_client import Contact
 from services.notify.custom_templates import commands
 from services.notify.custom_templates.cache import TemplateCache
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import INBOX, MAIL
 from services.notify.kinds.table import kind_of
+from services.notify.preferences.store import offer
 from services.notify.rendering import LOCALES, shipped
 from services.notify.sender.content_lookup import Notifications, TemplateTests
 from tests.support.checks.sql_counter import counting
@@ -88,6 +91,49 @@ def test_a_text_is_used_when_it_is_published_and_a_delivery_names_its_version(de
     desk.do(custom_texts.publish_text, EVENT, "mail", None)
     desk.do(custom_texts.publish_text, EVENT, "", None)
     assert desk.subjects()[0].startswith("您的申請材料齊全，已開始辦理")
+
+
+def test_a_channel_without_its_own_text_shows_the_one_for_all_channels(desk):
+    version = desk.save()
+    desk.do(custom_texts.publish_text, EVENT, "", version)
+    by_mail = desk.do(commands.get_text, EVENT, "mail")
+    assert (by_mail["texts"], by_mail["in_use"], by_mail["shared"]) == (texts(), None, version)
+    assert desk.do(commands.get_text, EVENT, "sms")["texts"]["en"]["body"] == "Hello {{ number }} {{ link }}"
+    desk.do(custom_texts.publish_text, EVENT, "mail", desk.save(texts("By mail"), "mail"))
+    assert desk.do(commands.get_text, EVENT, "")["overriding"] == ["mail"]
+
+
+def test_the_traditional_text_follows_the_simplified_one_unless_it_is_written_too(desk):
+    written = {locale: dict(shipped(EVENT, locale)) for locale in LOCALES}
+    written["zh-Hans"]["subject"] = "请带证件 {{ number }}"
+    for _ in range(2):
+        saved = desk.do(commands.save_text, EVENT, "", written, {}, commands.SHIPPED)
+        assert saved == {"version": 1, "is_converted": True, "unchanged": ["en"]}
+    desk.do(custom_texts.publish_text, EVENT, "", 1)
+    assert desk.subjects() == ["請帶證件 N-1"]
+
+    written["zh-Hans"]["subject"], written["zh-Hant"]["subject"] = "请登录", "請登入"
+    assert not desk.do(commands.save_text, EVENT, "", written, {}, 1)["is_converted"]
+    assert desk.do(commands.get_text, EVENT, "")["texts"]["zh-Hant"]["subject"] == "請登入"
+
+
+def test_a_test_message_needs_an_address_and_a_provider(desk):
+    by_mail, by_phone = Contact("olga@example.org", "en", "Olga"), Contact("", "en", "Olga", "+8613800000000")
+    with desk.office.database.transaction() as session:
+        offer(session, ("mail",))
+        assert commands.find_test_obstacle(session, "", by_mail) is None
+        assert commands.find_test_obstacle(session, "inbox", by_phone) == "no-mail"
+        assert commands.find_test_obstacle(session, "sms", by_phone) == "no-provider"
+        offer(session, ("mail", "sms"))
+        assert commands.find_test_obstacle(session, "sms", by_mail) == "no-sms"
+        assert commands.find_test_obstacle(session, "sms", by_phone) is None
+
+
+def test_a_test_message_that_finds_no_address_is_listed_as_failed(desk):
+    desk.do(commands.send_test, EVENT, "mail", desk.save(), None, actor=Actor("nobody", "web", roles=("operator",)))
+    desk.office.send(desk.sender)
+    (failed,) = desk.do(delivery_tracking.list_failed)["items"]
+    assert (failed["channel"], failed["reason"]) == ("test-mail", "no-address")
 
 
 def test_test_send_uses_the_unpublished_template(desk):

@@ -182,6 +182,8 @@ def text_of_messages(version: int, body: str) -> dict[str, Any]:
         "approved": {},
         "fields": ["number"],
         "in_use": version or None,
+        "shared": None,
+        "overriding": [],
         "versions": [{"version": version, "saved_at": "2026-11-01T02:03:04Z", "is_in_use": True}] if version else [],
     }
 
@@ -209,7 +211,7 @@ def test_the_second_operator_reads_what_the_first_one_has_saved() -> None:
     # the other languages are as the first person has left them
     assert again["texts-zh-Hans-body"] == "Bring your card."
     assert response.text.count("Bring your card.") == len(LANGUAGES)
-    rpc.answers["notify.save_text"] = {"version": 2}
+    rpc.answers["notify.save_text"] = {"version": 2, "is_converted": False, "unchanged": []}
     assert gateway.post(TEXTS, data=again | {"do": "save"}).status_code == 303
     assert [args[-1] for args in rpc.of("notify.save_text")] == [0, 1]
 
