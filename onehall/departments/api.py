@@ -2332,8 +2332,8 @@ class Api(Caller):
         return self.pages(f"/subscriptions/{_part(name)}/deliveries", query={"status": status, "limit": 100})
 
     def retry_delivery(self, name: str, delivery: int) -> Delivery:
-        """Send an event again whose delivery has failed for good. Later events of its case may already have arrived:
-        compare `sequence`."""
+        """Send an event again whose last attempt has failed, without waiting for the next one. If it has failed for
+        good, later events of its case may already have arrived: compare `sequence`."""
         return self.request("POST", f"/subscriptions/{_part(name)}/deliveries/{_part(delivery)}/retry")
 
     def retry_failed_deliveries(self, name: str) -> None:
