@@ -20,11 +20,12 @@ from fastapi import Request
 from starlette.datastructures import FormData
 
 from gateway.web.form_parser import CHOSEN, ParsedPage, Tag, apply_changes, is_skipped, show
-from gateway.web.form_recovery import SECRET_NAMES, typed_in
+from gateway.web.form_recovery import SECRET_NAMES
 from gateway.web.form_refill import BASE, VERSION
 
 _CONFLICTS: Final = (409, 412)
-_REVISIONS: Final = BASE | {VERSION, "_version", "_revision", "item_version"}
+_REVISIONS: Final = BASE | {VERSION, "_version", "_revision", "item_version", "sealed_table"}
+"""Hidden fields that say which state of a text, a case or an imported table the other fields show."""
 _IDEMPOTENCY_KEYS: Final = ("key", "idempotency_key")
 _ERROR_SUMMARY: Final = 'class="govuk-error-summary"'
 
@@ -53,7 +54,7 @@ def with_entries(html: str, request: Request, status: int) -> str:
         return html
     if sent is None:
         return html
-    submission = Submission(request.method.lower(), request.url.path, request.url.query, FormData(typed_in(sent)))
+    submission = Submission(request.method.lower(), request.url.path, request.url.query, sent)
     return _fill_form(html, submission, is_conflict=status in _CONFLICTS)
 
 
@@ -151,8 +152,8 @@ def _is_identifying(hidden: Tag) -> bool:
 def _is_entered(control: Tag) -> bool:
     if not control.field_name or is_skipped(control) or SECRET_NAMES.search(control.field_name):
         return False
-    # a card reader would type the next number into the wrong one
-    return not (control.is_disabled or "data-scanned" in control.attributes)
+    # at the counter, the next person sees the screen, and a card reader would add their ID number to the wrong one
+    return not (control.is_disabled or "data-confidential" in control.attributes)
 
 
 def _remove_hidden_values(values: list[str], name: str, controls: list[Tag]) -> None:

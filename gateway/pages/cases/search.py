@@ -97,7 +97,7 @@ def _redirect_to_case(number: str) -> Response:
 
 
 def _page(page: Page, status: int = 200, error: str = "", found: FoundCases | None = None) -> Response:
-    # do not show again what was typed: other people may see the screen
+    # a number that was accepted is not shown again: other people may see the screen
     return page.render("cases/search.html", status, {"Cache-Control": "no-store"}, fault=error, found=found)
 
 

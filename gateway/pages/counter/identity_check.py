@@ -54,7 +54,7 @@ async def raise_assurance(page: ThisPage) -> Response:
 def _page(
     page: Page, status: int = 200, error: str = "", field: str = "", raised: dict[str, object] | None = None
 ) -> Response:
-    # do not show again what was typed: the next person at the counter also sees the screen
+    # ID numbers are not shown again: the next person at the counter also sees the screen
     return page.render("counter/identity_check.html", status=status, fault=error, at=field, raised=raised)
 
 

@@ -46,9 +46,13 @@ class Field:
         return self.attributes["name"]
 
     @property
+    def is_confidential(self) -> bool:
+        return "data-confidential" in self.attributes
+
+    @property
     def is_secret(self) -> bool:
         is_code = self.name in CODES or self.attributes.get("autocomplete") == "one-time-code"
-        return self.kind == "password" or is_code or "data-scanned" in self.attributes
+        return self.kind == "password" or is_code or self.is_confidential
 
     def change(self) -> str | None:
         """Return what is sent after somebody has changed the field."""
@@ -128,6 +132,7 @@ def list_lost_fields(html: str, form: dict[str, str], fields: list[Field]) -> li
     shown = Browser(refuse(html, entries, path, method=method)).fields[form["id"]]
     lost = []
     for before, after in zip(fields, shown, strict=True):
+        assert not before.is_confidential or form[SOURCE].startswith("counter/")
         if before.is_secret:
             assert after.value == before.value, f"{form[SOURCE]} shows a secret again"
         elif before.kind == "checkbox":
