@@ -70,7 +70,7 @@ def list_staffed(
     workload: Sequence[Work], places: Places, posts: Iterable[PostCount], with_system: Collection[str]
 ) -> list[Work]:
     """Return the work that has an officer or a system, so that a preview blames a change only for what it strands."""
-    unstaffed = set()
+    unstaffed: set[tuple[str, str]] = set()
     for office in list_unstaffed(workload, places, posts, with_system):
         unstaffed.update((item, office["region"]) for item in office["items"])
     return [work for work in workload if (work.item, work.region) not in unstaffed]
