@@ -89,6 +89,10 @@ def connect(url: str, secret: str) -> HttpSealService:
 
 def _member(body: bytes, name: str) -> str:
     try:
-        return str(json.loads(body)[name])
+        value = json.loads(body)[name]
     except (ValueError, KeyError, TypeError):
         raise NoAnswer("unreadable") from None
+    # a number still names a seal or a reason, but null or true would be stored as a word
+    if type(value) not in (str, int):
+        raise NoAnswer("unreadable")
+    return str(value)

@@ -97,10 +97,14 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     @on_event(
         *("work.given", "work.basis-lost", "work.escalating", "work.escalated"),
         *("work.opinion-wanted", "work.opinion-given", "work.opinion-missed", "work.opinion-ended"),
-        *("work.appointment-off", "work.call-wanted"),
+        *("work.appointment-off", "work.call-wanted", "work.seal-refused"),
     )
     def on_work_notice(self, session: Session, envelope: Envelope) -> None:
         escalations.notify_of_work(session, envelope, self._mornings)
+
+    @on_event("work.seals-refused")
+    def on_seals_refused(self, session: Session, envelope: Envelope) -> None:
+        escalations.save_for_operators(session, envelope)
 
     @on_event("work.renewal-due")
     def on_renewal_due(self, session: Session, envelope: Envelope) -> None:

@@ -296,6 +296,7 @@ routes:
   GET /cases/{number}/result/sealed: {names: result}
   GET /cases/{number}/result/file: {names: result}
   GET /cases/{number}/package: {names: result, may: officers}
+  POST /cases/{number}/result/seal: {names: result, may: officers}
   POST /cases/{number}/result/revocation: {names: result, may: officers, sends: {reason: x}}
   GET /cases/{number}/encounters: {names: rated-case, may: citizen clerk officers}
   GET /cases/{number}/rating: {names: rated-case, may: citizen clerk officers}

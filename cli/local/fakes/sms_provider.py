@@ -199,7 +199,8 @@ class Provider:
 
     Three rate limits can be set. `same_number_seconds` is the time between two messages to one number, `a_day` is how
     many messages a number may get in a day, and `a_second` is how many requests are allowed in a second. At the real
-    provider, the customer can change the first two in its console.
+    provider, the customer can change the first two in its console. A message to a number in `slow_numbers` is sent, and
+    still gets `InternalError.Timeout`.
     """
 
     def __init__(
@@ -214,6 +215,7 @@ class Provider:
         report: Callable[[str, str], None] = lambda number, serial: None,
     ) -> None:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        self.slow_numbers: set[str] = set()
         self._folder = folder
         self._site = site
         self._same_number_seconds = same_number_seconds
@@ -293,6 +295,8 @@ class Provider:
             self._sent[number].append(self._now())
             self._store(number, (TEMPLATES | ABROAD)[request["TemplateId"]], parameters)
             self._report(number, serial)
+            if number in self.slow_numbers:
+                code, serial = "InternalError.Timeout", ""
         return {
             "SerialNo": serial,
             "PhoneNumber": number,

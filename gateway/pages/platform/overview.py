@@ -11,7 +11,7 @@ from functools import partial
 from typing import Final
 
 from markupsafe import Markup
-from starlette.responses import Response
+from starlette.responses import RedirectResponse, Response
 
 from chassis.diagnostics import next_steps
 from chassis.diagnostics.findings import format_duration
@@ -24,7 +24,7 @@ from gateway.pages.platform.access import get_snapshot, require_operator
 from gateway.pages.platform.monitoring.snapshot import Snapshot
 from gateway.pages.platform.problems import list_problems
 from gateway.rpc.calls import InternalError
-from gateway.rpc.methods import identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.layout.navigation import PLATFORM
 from gateway.web.live_updates.streams import CHECK_SECONDS, MEDIA_TYPE, SESSION_ENDED, EventStream
 from gateway.web.page import MandateChanged, Page, PollingPage, ThisPage, get_polling_page
@@ -45,6 +45,14 @@ async def show_platform(page: ThisPage) -> Response:
     snapshot = await get_snapshot(page)
     html = Markup(_render(page, snapshot))  # noqa: S704 - the template has escaped it
     return page.render("platform/overview.html", snapshot=html, doctor=next_steps.pasteable("onehall doctor"))
+
+
+@router.post("/seals/retry")
+async def retry_refused_seals(page: ThisPage) -> Response:
+    await page.form()
+    require_operator(page)
+    await page.call(cases.retry_refused_seals)
+    return RedirectResponse(PLATFORM, 303)
 
 
 @router.get("/news")

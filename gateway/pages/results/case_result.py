@@ -171,6 +171,13 @@ async def download_result_file(page: ThisPage, number: str) -> Response:
         return _redirect_if_withheld(page, number, error)
 
 
+@router.post("/{number:code}/result/seal")
+async def retry_seal(page: ThisPage, number: str) -> Response:
+    await page.form()
+    await page.call(cases.retry_seal, number)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
+
+
 @router.post("/{number:code}/result/revocation")
 async def revoke_result(page: ThisPage, number: str) -> Response:
     posted = await page.form()

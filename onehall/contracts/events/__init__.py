@@ -103,6 +103,8 @@ from onehall.contracts.events.handling import (
     WorkNotice,
     WorkPaymentUnconfirmed,
     WorkRenewalDue,
+    WorkSealRefused,
+    WorkSealsRefused,
     WorkShared,
 )
 from onehall.contracts.events.items import ItemChanged, ItemReviewEnded, ItemReviewWanted
@@ -250,6 +252,8 @@ EVENTS: tuple[type[Event], ...] = (
     WorkEscalated,
     WorkEscalating,
     WorkGiven,
+    WorkSealRefused,
+    WorkSealsRefused,
     WorkShared,
     QuestionAsked,
     QuestionAnswered,
@@ -524,6 +528,8 @@ __all__ = [
     "WorkNotice",
     "WorkPaymentUnconfirmed",
     "WorkRenewalDue",
+    "WorkSealRefused",
+    "WorkSealsRefused",
     "WorkShared",
     "name_of",
 ]

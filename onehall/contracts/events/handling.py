@@ -255,6 +255,12 @@ class WorkRenewalDue(WorkNotice):
     type = "work.renewal-due"
 
 
+class WorkSealRefused(WorkNotice):
+    """The seal service has refused to seal the result of a case."""
+
+    type = "work.seal-refused"
+
+
 class WorkPaymentUnconfirmed(WorkNotice):
     """An API client has approved a payment without confirming its warnings. Only supervisors get it.
 
@@ -292,6 +298,22 @@ class OpinionEnded(WorkNotice):
     """An officer or a department was asked for an opinion that is no longer needed."""
 
     type = "work.opinion-ended"
+
+
+@dataclass(frozen=True, slots=True)
+class WorkSealsRefused(Event):
+    """The seal service has begun to refuse documents. Operators get one notice for all of them."""
+
+    type = "work.seals-refused"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from services.cases.documents.results.abandoned_seals import REPEATED_FOR
-from services.cases.documents.results.official_seal_store import MAX_BACKOFF, MIN_BACKOFF
+from services.cases.documents.results.official_seal_store import list_backoff_values
 
 _PLAN = text("INSERT INTO proof_seals (id, next_at, due_since) VALUES (:id, :now, :now)")
 # People wait for a proof, so it passes the notices of a bulk acceptance.
@@ -31,16 +31,19 @@ _TAKE = text(
 )
 _SAVE = text(
     """
-    UPDATE proof_seals SET next_at = NULL, fault = NULL, identifier = coalesce(:identifier, identifier),
-        media_type = coalesce(media_type, :media_type), length = coalesce(length, :length),
-        sha256 = coalesce(sha256, :sha256)
+    UPDATE proof_seals SET next_at = NULL, fault = NULL, refused_since = NULL,
+        identifier = coalesce(:identifier, identifier), media_type = coalesce(media_type, :media_type),
+        length = coalesce(length, :length), sha256 = coalesce(sha256, :sha256)
     WHERE id = :id RETURNING sha256
     """
 )
 _RESCHEDULE = text(
     """
     UPDATE proof_seals SET attempts = attempts + 1, fault = :fault, identifier = coalesce(:identifier, identifier),
-        next_at = :now + least(CAST(:longest AS interval), CAST(:first AS interval) * power(3, least(attempts, 20)))
+        next_at = :now + CASE
+            WHEN CAST(:fault AS text) IS NOT NULL AND refused_since <= :day_ago THEN CAST(:daily AS interval)
+            ELSE least(CAST(:longest AS interval), CAST(:first AS interval) * power(3, least(attempts, 20)))
+        END
     WHERE id = :id AND sha256 IS NULL
     """
 )
@@ -72,7 +75,7 @@ def save_document(session: Session, seal_id: str, identifier: str | None, docume
 
 
 def reschedule(session: Session, seal_id: str, identifier: str | None, error: str | None, now: datetime) -> None:
-    backoff = {"first": MIN_BACKOFF, "longest": MAX_BACKOFF}
+    backoff = list_backoff_values(now)
     session.execute(_RESCHEDULE, {"id": seal_id, "identifier": identifier, "fault": error, "now": now, **backoff})
 
 

@@ -11,7 +11,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.cases.core.second_officer.domain import UNDO_WINDOW
 from services.cases.core.transaction import Transaction
-from services.cases.documents import seal_queue
+from services.cases.documents import refused_seals, seal_queue
 from services.cases.documents.attachments.views import to_check_view
 from services.cases.documents.notices import seals as notice_seals
 from services.cases.documents.records import seal_requests
@@ -153,6 +153,8 @@ def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document:
 def put_off_seal(tx: Transaction, seal_id: str, identifier: str | None, fault: str | None) -> None:
     """Schedule another request to the seal service. `fault` is the reason if it has refused."""
     _require_platform(tx.actor)
+    if fault:
+        refused_seals.record_refusal(tx, seal_id)
     official_seal_store.reschedule(tx.session, seal_id, _truncate(identifier), _truncate(fault), tx.now)
     seal_queue.reschedule(tx.session, seal_id, _truncate(identifier), _truncate(fault), tx.now)
     if identifier:

@@ -9,7 +9,7 @@ from chassis.runtime.rpc import rpc
 from chassis.util import clock
 from onehall.contracts.errors import ServiceError
 from services.cases.core.base import rpc_in_transaction
-from services.cases.documents import files_key, seal_tasks, verification
+from services.cases.documents import files_key, refused_seals, seal_tasks, verification
 from services.cases.documents.attachments.service import AttachmentEntrypoints
 from services.cases.documents.declarations.service import DeclarationEntrypoints
 from services.cases.documents.evidence.service import EvidenceEntrypoints
@@ -39,6 +39,8 @@ class DocumentEntrypoints(
     take_due_seals = rpc_in_transaction(seal_tasks.take_due_seals)
     save_sealed = rpc_in_transaction(seal_tasks.save_sealed)
     put_off_seal = rpc_in_transaction(seal_tasks.put_off_seal)
+    retry_seal = rpc_in_transaction(refused_seals.retry_seal)
+    retry_refused_seals = rpc_in_transaction(refused_seals.retry_refused_seals)
     save_withdrawn_seal = rpc_in_transaction(seal_tasks.save_withdrawn_seal)
 
     @rpc

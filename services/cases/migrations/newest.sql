@@ -1291,7 +1291,8 @@ CREATE TABLE proof_seals (
     media_type text,
     length integer,
     sha256 text,
-    due_since timestamp with time zone DEFAULT now() NOT NULL
+    due_since timestamp with time zone DEFAULT now() NOT NULL,
+    refused_since timestamp with time zone
 );
 
 CREATE TABLE published_items (
@@ -1506,6 +1507,7 @@ CREATE TABLE result_seals (
     media_type text,
     length integer,
     sha256 bytea,
+    refused_since timestamp with time zone,
     CONSTRAINT result_seals_sha256_check CHECK ((length(sha256) = 32))
 );
 
@@ -1799,7 +1801,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0183');
+INSERT INTO alembic_version VALUES ('0184');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

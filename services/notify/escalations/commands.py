@@ -144,6 +144,11 @@ def save_for_supervisors(session: Session, envelope: Envelope) -> None:
     store.add(session, Escalation(*about, told=envelope.type))
 
 
+def save_for_operators(session: Session, envelope: Envelope) -> None:
+    """Save a message that is about the platform, and about no department."""
+    store.add(session, Escalation(envelope.id, "", "", "", OPERATOR, envelope.time, told=envelope.type))
+
+
 def notify_of_work(session: Session, envelope: Envelope, mornings: Mornings) -> None:
     """Notify staff of a change in their work. If it is for one officer, they get the message at once. If it is for a
     department, the message is saved until the API has said who its officers are."""
@@ -225,6 +230,8 @@ def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[st
     or to operators if there is nobody."""
     if kind_of(escalation.told).audience is Audience.DEPARTMENT:
         return escalation.told, staff_of(escalation.role, escalation.department, escalation.region)
+    if kind_of(escalation.told).audience is Audience.OPERATORS:
+        return escalation.told, staff_of(OPERATOR, None, None)
     if escalation.role == OPERATOR:
         return escalation.told + FURTHER, staff_of(OPERATOR, None, None)
     if escalation.told == UNSTAFFED:
@@ -250,8 +257,13 @@ def _notify(database: Database, escalation: Escalation, subject: str, people: li
     with database.transaction() as session:
         if not store.remove(session, escalation.event_id):
             return
-        about = (escalation.at, escalation.number or None, _choose_item(escalation, subject), escalation.department)
-        if subject == escalation.told:
+        about = (
+            escalation.at,
+            escalation.number or None,
+            _choose_item(escalation, subject),
+            escalation.department or None,
+        )
+        if subject == escalation.told and escalation.department:
             chat = messages.Notice(escalation.event_id, subject, escalation.department, *about)
             messages.add_department_notification(session, chat)
             _plan(session, chat, escalation.region, mornings, is_department=True)

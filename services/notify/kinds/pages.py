@@ -30,6 +30,7 @@ class Page:
 
 HOME: Final = Page("/")
 CASE: Final = Page("/cases/{number}", path_without_number="/")
+RESULT: Final = Page("/cases/{number}/result")
 RECTIFICATION: Final = Page("/cases/{number}/rectification")
 RATER_ANSWER: Final = Page("/rate/answer")
 MESSAGE: Final = Page("/messages/{number}")
@@ -57,5 +58,6 @@ BULLETIN: Final = Page("/department/bulletins/{number}", path_without_number="/d
 NEW_STAFF: Final = Page("/department/new-staff")
 REVIEW: Final = Page("/department/online-forms/{number}/review", path_without_number="/department/items/{item}/review")
 
+PLATFORM: Final = Page("/operator/platform")
 STAFF: Final = Page("/operator/staff")
 """Operators may not see cases, but they can give somebody the role that is missing."""

@@ -197,6 +197,9 @@ short-subjects:
   work.call-wanted-department: Call the applicant
   work.appointment-off: Appointment is off
   work.appointment-off-department: Appointment is off
+  work.seal-refused: Result has no seal
+  work.seal-refused-department: Result has no seal
+  work.seals-refused: Seals are refused
   work.renewal-due: Decide this renewal
   work.renewal-due-department: Decide this renewal
   work.payment-unconfirmed: Check this payment
@@ -581,6 +584,27 @@ events:
       Case {{ number }} ("{{ item }}") was filed in time, and renews a licence that ends within ten working days. If the case is still waiting for your department then, the renewal counts as approved (Administrative Licensing Law, article 50).
 
       Open the case to see the last day, and who works on it.
+
+  work.seal-refused:
+    subject: "A result has no seal: {{ item }} ({{ number }})"
+    body: |
+      The seal service has refused to seal the result of case {{ number }} ("{{ item }}"). The applicant can download it only without a seal.
+
+      Open the result to see the reason. When the cause is fixed, press "Try now". If the applicant cannot wait, give them a stamped copy.
+
+  work.seal-refused-department:
+    subject: "A result has no seal: {{ item }} ({{ number }})"
+    body: |
+      The seal service has refused to seal the result of case {{ number }} ("{{ item }}"). The applicant can download it only without a seal.
+
+      Open the result to see the reason. When the cause is fixed, press "Try now". If the applicant cannot wait, give them a stamped copy.
+
+  work.seals-refused:
+    subject: "The seal service refuses documents"
+    body: |
+      The seal service has refused to seal a document, or to withdraw a seal. The Platform page shows how many are affected, and the reason.
+
+      Ask whoever runs the service to fix the cause, such as an expired certificate. Then press "Try now" on that page. Otherwise OneHall retries at least hourly on the first day, and daily after that.
 
   work.payment-unconfirmed:
     subject: "Check before you pay: {{ item }} ({{ number }})"

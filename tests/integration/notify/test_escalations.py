@@ -27,6 +27,7 @@ from onehall.contracts.events import (
     WorkGiven,
     WorkPaymentUnconfirmed,
     WorkRenewalDue,
+    WorkSealsRefused,
 )
 from onehall.contracts.successors import Successors
 from services.notify import queries, store
@@ -542,3 +543,13 @@ def test_new_staff_are_reported_to_supervisors_only(notify_database, received_by
     told = ([("work.staff-added", "Staff accounts of your department have changed")], 1)
     for role in roles:
         assert received_by(people[role][0]) == (told if role == "supervisor" else ([], 0))
+
+
+def test_operators_are_notified_that_seals_are_refused(notify_database, received_by):
+    people = {role: [str(uuid.uuid4())] for role in ("officer", "operator")}
+    event = WorkSealsRefused(str(uuid.uuid4()))
+    with notify_database.transaction() as session:
+        commands.save_for_operators(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
+    notify_due(notify_database, lambda role, *_: people[role])
+    assert received_by(people["operator"][0]) == ([("work.seals-refused", "The seal service refuses documents")], 1)
+    assert received_by(people["officer"][0]) == ([], 0)

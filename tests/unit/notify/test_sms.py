@@ -3,6 +3,7 @@ from __future__ import annotations
 import asyncio
 from dataclasses import replace
 from datetime import UTC, date, datetime
+from pathlib import Path
 from typing import Any
 
 import httpx2
@@ -237,3 +238,20 @@ def test_only_a_response_that_rules_out_the_sending_is_an_outage(
 
     with pytest.raises(expected_error):
         asyncio.run(send())
+
+
+def test_a_text_may_have_gone_out_despite_a_timeout(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    configuration = settings(monkeypatch, **sms_provider.SETTINGS)
+    fake = sms_provider.Provider(tmp_path)
+    fake.slow_numbers.add("+8613800000001")
+
+    def respond(request: httpx2.Request) -> httpx2.Response:
+        return httpx2.Response(200, json=fake.answer(dict(request.headers), request.content))
+
+    async def send() -> None:
+        async with httpx2.AsyncClient(transport=httpx2.MockTransport(respond)) as http:
+            await Tencent(configuration, http).send(message("en"))
+
+    with pytest.raises(Unanswered, match="Timeout"):
+        asyncio.run(send())
+    assert len(list(tmp_path.glob("*.json"))) == 1

@@ -290,7 +290,7 @@ def _read_document(question: Question, payload: Mapping[str, Any]) -> Answer:
         return Answer(Result.NOT_FOUND)
     valid_until = documents.read_last_day(reader, "valid_until", payload.get("valid_until"))
     kind = question.kind
-    fields = payload.get("fields")
+    fields: Any = payload.get("fields")
     if isinstance(fields, dict):
         # registers often pad text with spaces to the width of a column
         fields = {name: " ".join(each.split()) if isinstance(each, str) else each for name, each in fields.items()}

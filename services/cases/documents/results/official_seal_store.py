@@ -15,6 +15,9 @@ MIN_BACKOFF: Final = timedelta(seconds=5)
 MAX_BACKOFF: Final = timedelta(hours=1)
 """The exponential backoff between two attempts at the seal service. Each pause is three times as long as the one
 before. The maximum is also how long a result may wait after an outage has ended."""
+REFUSED_BACKOFF: Final = timedelta(days=1)
+"""A seal that has been refused for this long is requested at this interval. It is never given up, because a renewed
+certificate of the seal service heals it."""
 WITHDRAWING: Final = date.min
 """The last day of a seal whose withdrawal has begun. No result has this day, so the seal never fits one again."""
 
@@ -79,7 +82,11 @@ _RESCHEDULE = text(
     """
     UPDATE result_seals SET tries = least(tries + 1, 30), fault = :fault,
         identifier = coalesce(:identifier, identifier),
-        next_at = :now + least(CAST(:longest AS interval), CAST(:first AS interval) * power(3, least(tries, 20)))
+        next_at = :now + CASE
+            WHEN CAST(:fault AS text) IS NOT NULL AND refused_since <= :day_ago AND due_since <= :day_ago
+                THEN CAST(:daily AS interval)
+            ELSE least(CAST(:longest AS interval), CAST(:first AS interval) * power(3, least(tries, 20)))
+        END
     WHERE id = CAST(:id AS uuid)
     """
 )
@@ -87,7 +94,7 @@ _RESCHEDULE = text(
 _SAVE_DOCUMENT = text(
     """
     UPDATE result_seals SET identifier = coalesce(:identifier, identifier), fault = NULL, tries = 0, next_at = :now,
-        media_type = :media_type, length = :length, sha256 = decode(CAST(:sha256 AS text), 'hex')
+        refused_since = NULL, media_type = :media_type, length = :length, sha256 = decode(CAST(:sha256 AS text), 'hex')
     WHERE id = CAST(:id AS uuid) AND sha256 IS NULL
     """
 )
@@ -95,7 +102,8 @@ _BY_ID = text(f"SELECT {_COLUMNS} FROM result_seals WHERE id = CAST(:id AS uuid)
 _RESET = text(
     """
     UPDATE result_seals SET id = gen_random_uuid(), asked_at = NULL, valid_until = NULL, identifier = NULL,
-        fault = NULL, tries = 0, media_type = NULL, length = NULL, sha256 = NULL, next_at = :now, due_since = :now
+        fault = NULL, tries = 0, media_type = NULL, length = NULL, sha256 = NULL, next_at = :now, due_since = :now,
+        refused_since = NULL
     WHERE id = CAST(:id AS uuid)
     """
 )
@@ -153,7 +161,12 @@ def mark_idle(session: Session, results: Sequence[str]) -> None:
 def reschedule(session: Session, seal_id: str, identifier: str | None, error: str | None, now: datetime) -> None:
     """Schedule another request to the seal service, with exponential backoff."""
     values: dict[str, Any] = {"id": seal_id, "identifier": identifier, "fault": error, "now": now}
-    session.execute(_RESCHEDULE, values | {"first": MIN_BACKOFF, "longest": MAX_BACKOFF})
+    session.execute(_RESCHEDULE, values | list_backoff_values(now))
+
+
+def list_backoff_values(now: datetime) -> dict[str, timedelta | datetime]:
+    """Return the parameters of the statements that reschedule a seal."""
+    return {"first": MIN_BACKOFF, "longest": MAX_BACKOFF, "daily": REFUSED_BACKOFF, "day_ago": now - REFUSED_BACKOFF}
 
 
 def save_document(

@@ -23,11 +23,11 @@ from gateway.official_seals.documents import OFD, UNSEALED_PART
 from gateway.official_seals.service import NoAnswer, Sealed
 from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
-from onehall.contracts.actors import SYSTEM
-from onehall.contracts.errors import ActionNotAllowed, NotFound, ServiceUnavailable
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, ServiceUnavailable
 from services.cases.core.second_officer.domain import UNDO_WINDOW
 from services.cases.core.store import load_form
-from services.cases.documents import seal_tasks
+from services.cases.documents import refused_seals, seal_tasks
 from services.cases.documents.attachments.domain import printed_in
 from services.cases.documents.results import (
     abandoned_seals,
@@ -311,6 +311,51 @@ def test_officers_and_operators_read_why_the_service_refuses(city):
     city.later += timedelta(seconds=10)
     city.seal()
     assert city.state(number, OFFICER) == {"state": "sealed", "media_type": PDF, "fault": None}
+
+
+def count_events(city, event_type):
+    with city.database.transaction() as session:
+        bodies = session.execute(text("SELECT CAST(body AS text) FROM outbox")).scalars().all()
+    return sum(f'"{event_type}"' in body for body in bodies)
+
+
+def test_a_refused_seal_is_reported_once_and_retried_daily_after_the_first_day(city):
+    kinds = ("work.seal-refused", "work.seals-refused")
+    before = [count_events(city, kind) for kind in kinds]
+    numbers = [city.approve(), city.approve("elderly-card")]
+    city.service.mood = "refuses"
+    for hours in (1, 23, 26):
+        city.later = timedelta(hours=hours)
+        city.seal()
+    assert [count_events(city, kind) for kind in kinds] == [before[0] + 2, before[1] + 1]
+
+    city.service.mood = ""
+    city.later = timedelta(hours=49)
+    city.seal()
+    assert {city.state(number)["state"] for number in numbers} == {"awaited"}
+    city.later = timedelta(hours=51)
+    city.seal()
+    assert {city.state(number)["state"] for number in numbers} == {"sealed"}
+
+
+def test_officers_and_operators_can_try_a_refused_seal_at_once(city):
+    first, second = city.approve(), city.approve("elderly-card")
+    city.service.mood = "refuses"
+    for hours in (1, 26):
+        city.later = timedelta(hours=hours)
+        city.seal()
+    city.service.mood = ""
+    with pytest.raises(NotPermitted):
+        city.within(refused_seals.retry_seal, first, actor=city.citizen)
+    with pytest.raises(NotPermitted):
+        city.within(refused_seals.retry_refused_seals, actor=OFFICER)
+
+    city.within(refused_seals.retry_seal, first, actor=OFFICER)
+    city.seal()
+    assert (city.state(first)["state"], city.state(second)["state"]) == ("sealed", "awaited")
+    city.within(refused_seals.retry_refused_seals, actor=Actor("otto", "web", roles=("operator",)))
+    city.seal()
+    assert city.state(second)["state"] == "sealed"
 
 
 def test_a_response_with_another_document_is_not_stored(city):

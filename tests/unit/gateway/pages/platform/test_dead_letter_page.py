@@ -164,3 +164,10 @@ def test_other_visitors_and_other_queues_are_refused(role, queue, status):
     assert gateway.get(HERE, params={"queue": queue}).status_code == status
     for action in ("list", "redrive"):
         assert gateway.post(f"{HERE}/{action}", data={"queue": queue}).status_code == status
+
+
+@pytest.mark.parametrize(("role", "status", "calls"), [("operator", 303, [()]), ("officer", 403, [])])
+def test_only_operators_retry_all_refused_seals(role, status, calls):
+    gateway, rpc = visit({"cases.retry_refused_seals": None}, role)
+    assert gateway.post("/operator/platform/seals/retry").status_code == status
+    assert rpc.of("cases.retry_refused_seals") == calls

@@ -316,6 +316,14 @@ def test_dead_letters_are_counted_and_sent_again_by_one_button(watched):
     assert "messages" not in shown.working
 
 
+def test_refused_seals_are_tried_again_by_one_button(watched):
+    refused = {"number": 2, "since": clock.now().isoformat(), "reason": "certificate expired"}
+    watched.statuses["cases"]["refused_seals"] = refused
+    shown = watched.look()
+    assert shown.problems == ["seals-refused"]
+    assert 'form="retry-seals"' in shown.html
+
+
 def test_an_alert_is_listed_unless_a_finding_names_its_cause(monkeypatch):
     since = clock.now()
     watched = with_alerts(monkeypatch, (Alert("BrokerUnreachable", True, since), Alert("AccessLogBroken", True, since)))

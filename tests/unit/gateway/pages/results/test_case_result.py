@@ -317,6 +317,16 @@ def test_kiosk_shows_a_qr_code_instead_of_the_download():
     assert not rpc.of("cases.download_result")
 
 
+def test_a_refused_seal_can_be_tried_again_from_the_results_page():
+    refused = RESULT | {"seal": {"state": "awaited", "media_type": None, "fault": "certificate expired"}}
+    rpc, gateway = signed_in({"cases.get_result": refused, "cases.retry_seal": None})
+    page = gateway.get("/cases/OH-1/result?lang=en").text
+    assert 'action="/cases/OH-1/result/seal"' in page
+    assert "Try now" in page
+    assert gateway.post("/cases/OH-1/result/seal").headers["location"] == "/cases/OH-1/result"
+    assert rpc.of("cases.retry_seal") == [("OH-1",)]
+
+
 def test_a_revoked_result_is_shown_without_a_download():
     revoked = RESULT | {"status": "revoked", "ended_at": "2026-11-25T02:03:04Z", "end_reason": "error"}
     _, gateway = signed_in({"cases.get_result": revoked})
