@@ -116,7 +116,7 @@ class BoundedProtocol(HttpToolsProtocol):
         header_lines = (b"%s: %s" % header for header in self.headers if header[0] != _UPGRADE_HEADER)
         return b"\r\n".join((line, *header_lines, b"", b""))
 
-    def data_received(self, data: bytes) -> None:
+    def data_received(self, data: bytes | memoryview) -> None:
         self._non_body_bytes += len(data)
         super().data_received(data)
         if self._non_body_bytes > MAX_NON_BODY_BYTES and not self.transport.is_closing():
