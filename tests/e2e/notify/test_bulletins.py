@@ -265,3 +265,13 @@ def test_who_works_at_a_hall_writes_and_approves_for_its_region_only(base, autho
         assert write(other_region, region="510104").status_code == httpx2.codes.OK
         submitted = press(author, write(author, region="511602"), "submit")
         assert press(other_region, submitted, "approve").status_code == httpx2.codes.FORBIDDEN
+
+
+def test_the_inbox_leads_a_colleague_to_a_bulletin_and_its_author_to_the_reason_for_its_return(author, supervisor):
+    submitted = press(author, write(author), "submit")
+    link = f'href="{submitted.url.path}"'
+    wait_until("the request for approval", lambda: link in supervisor.get("/inbox").text)
+    assert link not in author.get("/inbox").text
+    press(supervisor, supervisor.get(submitted.url.path), "return", return_reason="Which buses?")
+    assert link in author.get("/inbox").text
+    assert "Which buses?" in author.get(submitted.url.path).text

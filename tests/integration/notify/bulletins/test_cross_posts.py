@@ -11,6 +11,8 @@ from typing import Any
 import httpx2
 import pytest
 
+from chassis.domain.city_replica import COPY
+from chassis.domain.places import Places
 from onehall.contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound
 from services.notify.bulletins import commands, cross_posts
 from services.notify.channels.wechat import WechatSettings
@@ -358,3 +360,10 @@ def test_publishing_twice_posts_once(press: Press) -> None:
         locked = commands.lock(session, press.office.author, bulletin)
         cross_posts.add(session, locked)
     assert press.post(bulletin)["status"] == "posting"
+
+
+def test_a_post_begins_with_the_region_of_its_bulletin(press: Press, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(COPY, "places", Places(names={"511602": {"en": "Riverside"}}))
+    press.publish("weibo", region="511602")
+    press.finish()
+    assert "[Riverside] Free buses" in str(press.weibo.posts)
