@@ -6,11 +6,11 @@ import uuid
 from datetime import datetime
 
 from chassis.db.database import Session
+from services.notify import escalation_store as escalations
 from services.notify import store as messages
 from services.notify.bulletins.domain import BulletinState
 from services.notify.domain import DEFAULT_CHANNELS
-from services.notify.escalations import store as escalations
-from services.notify.escalations.store import Escalation
+from services.notify.escalation_store import Escalation
 from services.notify.kinds.table import BULLETIN_RETURNED, BULLETIN_SUBMITTED
 
 

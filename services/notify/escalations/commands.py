@@ -24,13 +24,14 @@ from onehall.contracts.events import (
     WorkPaymentUnconfirmed,
 )
 from onehall.contracts.events.rectifications import TO_REVIEW
+from services.notify import escalation_store as store
 from services.notify import metrics
 from services.notify import store as messages
 from services.notify.city import current_successors
 from services.notify.domain import DEFAULT_CHANNELS, MAIL, PLACE_PREFIX
-from services.notify.escalations import digests, store
+from services.notify.escalation_store import Escalation
+from services.notify.escalations import digests
 from services.notify.escalations.digests import Mornings
-from services.notify.escalations.store import Escalation
 from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.handlers.events import read_text, require_event
 from services.notify.kinds.definition import Audience

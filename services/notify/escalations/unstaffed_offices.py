@@ -16,9 +16,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from onehall.contracts.city import Unstaffed
+from services.notify import escalation_store as store
 from services.notify import metrics
-from services.notify.escalations import store
-from services.notify.escalations.store import Escalation
+from services.notify.escalation_store import Escalation
 from services.notify.kinds.table import UNSTAFFED
 
 POLL_SECONDS: Final = 120
