@@ -14,7 +14,7 @@ from cli.common.i18n import current_language
 from cli.common.settings_and_databases import cases_database
 from cli.common.suggestions import did_you_mean
 from gateway.i18n import CATALOGUES
-from gateway.pages.city.workbook.impact_report import describe_impact
+from gateway.web.impact_report import describe_impact
 from onehall.contracts.city import (
     ChangeResult,
     CitySource,

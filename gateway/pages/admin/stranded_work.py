@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from chassis.domain.responses.staff_changes import PostPreview
 from gateway import city
-from gateway.pages.city.workbook.impact_report import describe_unstaffed
 from gateway.rpc.calls import InternalError
 from gateway.rpc.methods import cases
+from gateway.web.impact_report import describe_unstaffed
 from gateway.web.page import Page
 from onehall.contracts.errors import ServiceUnavailable
 

@@ -14,10 +14,10 @@ from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.city.entry_directory import EditedDirectory
 from gateway.pages.city.entry_fields import FIELDS, Entry, entry_of, shipped_of, texts_of
-from gateway.pages.city.workbook.impact_report import describe_bookings, describe_impact
 from gateway.rpc.methods import cases, identity
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.edit_conflicts import MergeResult, checksums_of, merge, revision_in, show_unsaved
+from gateway.web.impact_report import describe_bookings, describe_impact
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText, matches
 from onehall.contracts.city import KINDS, Directory, DirectoryChange, EntryError, InUse, Kind, empty_directory

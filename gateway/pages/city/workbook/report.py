@@ -12,9 +12,9 @@ from chassis.domain import directory_errors, issuer_names
 from chassis.domain.responses.staff_import import MAX_ROWS, StaffDifference
 from gateway.i18n import Catalogue
 from gateway.pages.city.workbook import layout
-from gateway.pages.city.workbook.impact_report import describe_impact
 from gateway.pages.city.workbook.import_plan import Difference, Message, Plan
 from gateway.pages.city.workbook.importer import DIRECTORY_RULE, Review
+from gateway.web.impact_report import describe_impact
 from onehall.contracts.city import Directory
 
 MAX_LISTED: Final = 100

@@ -3,7 +3,7 @@
 import pytest
 
 from gateway.i18n import CATALOGUES
-from gateway.pages.city.workbook.impact_report import describe_impact
+from gateway.web.impact_report import describe_impact
 
 
 def test_a_region_without_an_entry_has_its_national_name():
