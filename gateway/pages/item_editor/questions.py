@@ -20,6 +20,7 @@ from gateway.pages.item_editor.changed_texts import SITUATIONS, QuestionTexts
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
 from gateway.pages.item_editor.guessing import choice_code
+from onehall.contracts.invoice_codes import CODE_OF
 from onehall.contracts.questions.company import COMPANY_ANSWERS
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 
@@ -252,6 +253,7 @@ def _add_group(e: Editing, name: str, _: str) -> str:
             e.put((*path, "identifies"), True)
         if e.get((*path, "title")) in _COUNTED_ONCE:
             safeguards.set_counts_once(e, path, is_counted=True)
+            columns[e.new_code("q")] = {"title": "票据代码", "optional": True, "schema": {CODE_OF: other}}
     for amount in (each for each in others if kind_of(columns.get(each, {})) == "amount"):
         section[e.new_code("q")] = {"title": f"{columns[amount]['title']}合计", "sum": [f"{code}.{amount}"]}
         if name == "shareholders":

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from onehall.contracts.doubts.doubt import Doubt
-from onehall.contracts.invoice_codes import find_code_question, find_columns
+from onehall.contracts.invoice_codes import CODE_OF
 from onehall.contracts.questions import Condition, cell_key, decimals, kind_of
 from onehall.contracts.telephones import telephone
 from onehall.contracts.typed import bank_card
@@ -64,10 +64,11 @@ def _compact(answer: object) -> str:
 
 def _find_code(item: Mapping[str, Any], answers: Mapping[str, Any], path: list[str], row: str) -> object:
     group, column = path
-    code_column = find_code_question(find_columns(item, group), column)
-    if code_column is None:
-        return ""
-    return answers.get(cell_key(group, row, code_column), "")
+    prefix = cell_key(group, row, "")
+    for key, cell in item["form"]["properties"].items():
+        if key.startswith(prefix) and cell.get(CODE_OF) == column:
+            return answers.get(key, "")
+    return ""
 
 
 def _telephone(name: str, answer: object) -> Iterator[Doubt]:

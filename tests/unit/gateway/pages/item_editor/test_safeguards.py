@@ -114,6 +114,16 @@ def test_what_is_removed_no_longer_counts(card):
     assert "counts_once" not in compile_draft(drafts)
 
 
+def test_the_ready_group_tells_invoices_apart_by_their_codes():
+    item = ServiceItem(add_group("invoices"))
+    (group,) = item.form.groups
+    (code,) = (name for name, column in group.columns.items() if column.title["zh-Hans"] == "票据代码")
+    (row,) = item.description["example"][group.name]
+    answers = {group.name: [row | {code: "51060126"}, row | {"id": "r2", code: "51060226"}]}
+    assert "countsOnce" not in str(errors_in(answers, item.validator))
+    assert "same-answer" not in str(find_doubts(item.description, answers))
+
+
 def test_a_group_is_not_added_without_its_safeguard():
     names = [f"n{index}" for index in range(item_schema()["properties"]["counts_once"]["maxItems"])]
     drafts = Drafts(asks={"编号": dict.fromkeys(names, "编号")}, counts_once=[{"answers": [name]} for name in names])
