@@ -49,7 +49,7 @@ def with_entries(html: str, request: Request, status: int) -> str:
     if request.method == "POST" and (status >= 400 or _ERROR_SUMMARY in html):
         sent = getattr(request.state, "posted", None)
     elif status == 422 and request.query_params:
-        sent = FormData(request.query_params.multi_items())
+        sent = FormData([*request.query_params.multi_items()])
     else:
         return html
     if sent is None:
