@@ -41,6 +41,9 @@ from services.notify.kinds.topics import ACTION
 
 HELD_DAYS: Final = 30
 
+_ANSWERS_TO_RATINGS: Final = ("rectification.answered", "rectification.closed")
+"""The author was promised these, and it is not known which member has rated."""
+
 # members and cases come from different queues, so a notification could otherwise miss somebody who joins or leaves
 _LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended(:company, 0))")
 _MEMBERS = text("SELECT account, items FROM company_members WHERE company = :company ORDER BY account")
@@ -102,7 +105,8 @@ def add_notification(session: Session, notice: store.Notice, channels: Sequence[
     # a company has no email address, so without members its mail falls back to a letter
     store.add_notification(session, notice, [INBOX] if accounts else _channels_of(notice, DEFAULT_CHANNELS))
     for account in accounts:
-        _notify_member(session, notice, account, channels if account == visitor else _channels_of(notice, channels))
+        is_waiting = account == visitor or notice.event in _ANSWERS_TO_RATINGS
+        _notify_member(session, notice, account, channels if is_waiting else _channels_of(notice, channels))
 
 
 def record_bundle_part(session: Session, event: CaseSubmitted, filing: str) -> None:

@@ -80,6 +80,14 @@ def test_members_are_notified_of_their_services_until_they_leave(company):
     assert company.mails() == ["b", "b"]
 
 
+@pytest.mark.parametrize("event", ["rectification.answered", "rectification.closed"])
+def test_members_get_the_answer_to_their_rating_by_email(company, event):
+    company.change("a")
+    company.change("b", items="road")
+    company.notify(event)
+    assert company.mails() == ["a"]
+
+
 @pytest.mark.parametrize(
     ("cause", "kept"),
     [("removed", ["company.member-removed"]), ("replaced", ["company.representative-replaced"]), ("-", [])],
