@@ -117,8 +117,8 @@ async def _rate(page: Page, number: str, sequence: int | None) -> Response:
 
 async def _get_rated(page: Page, shown: dict[str, Any], encounter: dict[str, Any]) -> dict[str, Any]:
     """Return the encounter together with its rating."""
-    listed = await page.call(rating.list_encounters, shown)
-    return next(rated for rated in listed["items"] if rated["sequence"] == encounter["sequence"])
+    listed: list[dict[str, Any]] = (await page.call(rating.list_encounters, shown))["items"]
+    return next(rated for rated in listed if rated["sequence"] == encounter["sequence"])
 
 
 def _respond_to_second(page: Page, shown: dict[str, Any], encounter: dict[str, Any], typed: RatingInput) -> Response:
