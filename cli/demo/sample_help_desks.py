@@ -18,6 +18,7 @@ from onehall.contracts.actors import Actor
 from services.rating.encounters import venues
 from services.rating.statistics import counters
 from services.rating.transaction import Transaction
+from services.rating.venue_labels import LANGUAGES
 
 _REGION: Final = "511602"
 
@@ -93,7 +94,7 @@ def _list_ratings(desk: _Desk, last_month: date) -> Iterator[_Ratings]:
 
 
 def _save(tx: Transaction, desk: _Desk, ratings: list[_Ratings]) -> None:
-    names = dict(zip(venues.LANGUAGES, desk.names, strict=True))
+    names = dict(zip(LANGUAGES, desk.names, strict=True))
     venue = str(venues.add_place(tx, names, _REGION, None)["id"])
     months, scores, counts = map(list, zip(*ratings, strict=True))
     where = {"department": desk.department, "region": _REGION, "place": venue}

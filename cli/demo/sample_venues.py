@@ -19,6 +19,7 @@ from services.rating.encounters import anonymous_store, venues
 from services.rating.encounters.rating_content import RatingContent
 from services.rating.rating_side_effects import follow
 from services.rating.transaction import Transaction
+from services.rating.venue_labels import LANGUAGES
 
 _REGION: Final = "511602"
 _CIVIL_AFFAIRS: Final = "civil-affairs"
@@ -66,7 +67,7 @@ def add(tx: Transaction, officers: Mapping[str, Actor]) -> None:
 
 
 def _add_venue(tx: Transaction, sample: _Sample) -> str:
-    names = dict(zip(venues.LANGUAGES, sample.names, strict=True))
+    names = dict(zip(LANGUAGES, sample.names, strict=True))
     venue = str(venues.add_place(tx, names, _REGION, None, sample.kind)["id"])
     venues.change_place(tx, venue, sample.kind, is_published=True)
     where = {"department": tx.actor.department, "region": _REGION, "place": venue}

@@ -44,9 +44,9 @@ async def add_venue(page: ThisPage) -> Response:
     known = await _known(page)
     if is_cancelled(posted):
         return await _list(page, None, known, typed)
-    for field, kind in (("region", "regions"), ("hall", "halls")):
+    for field, listed in (("region", "regions"), ("hall", "halls")):
         # a city without a list of offices and halls has no names, so officers type codes
-        if typed[field] and known[kind] and typed[field] not in known[kind]:
+        if typed[field] and known[listed] and typed[field] not in known[listed]:
             return await _list(page, None, known, typed, {field: page.translate("rated-places.choose")})
     region, hall, kind = typed["region"], typed["hall"] or None, typed["place_kind"] or None
     where = PlaceAddress(township_name=typed["township_name"], address=typed["address"])

@@ -22,6 +22,7 @@ from services.rating.rectifications import anonymous_follow_up, commands, counte
 from services.rating.statistics.snapshots import count_served
 from services.rating.topics import source_texts
 from services.rating.topics.grouping import RATINGS
+from services.rating.venue_labels import LANGUAGES
 from tests.support.rating.encounters import MORNING, Case
 from tests.support.rating.nightly_jobs import COUNTED, NIGHT, serve
 from tests.support.rating.transactions import rating_transaction
@@ -281,7 +282,7 @@ def test_a_hall_without_a_list_has_no_department_of_another_township(city, regio
 @pytest.mark.parametrize("where", [(TOWNSHIP, None), (COUNTY, TOWNSHIP)], ids=["region", "hall"])
 def test_a_neighbouring_township_neither_adds_nor_removes_a_venue(city, where):
     city.add_hall(TOWNSHIP)
-    name = dict.fromkeys(venues.LANGUAGES, "Clinic")
+    name = dict.fromkeys(LANGUAGES, "Clinic")
     own, neighbour = (city.officer(city.former, region=COUNTY, township=code) for code in (TOWNSHIP, NEIGHBOUR))
     venue, of_county = (city.call(own, venues.add_place, name, *place)["id"] for place in (where, (COUNTY, None)))
     with pytest.raises(NotFound):

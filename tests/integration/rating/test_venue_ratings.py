@@ -29,6 +29,7 @@ from services.rating.statistics.snapshots import make_snapshot
 from services.rating.statistics.validation import before
 from services.rating.statistics.venue_batches import MonthCount, close_batches, cut_batches, list_published_places
 from services.rating.statistics.venue_report import is_named
+from services.rating.venue_labels import LANGUAGES
 from tests.support.checks.query_cost import require_same_cost
 from tests.support.rating.encounters import MORNING
 from tests.support.rating.nightly_jobs import COUNTED, NIGHT, pass_night
@@ -39,7 +40,7 @@ DISTRICTS = count(659001)
 
 
 def names(name):
-    return dict.fromkeys(venues.LANGUAGES, name)
+    return dict.fromkeys(LANGUAGES, name)
 
 
 class Department:
