@@ -138,6 +138,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_webhook_failed(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_webhook(session, envelope)
 
+    @on_event("work.inherited")
+    def on_work_inherited(self, session: Session, envelope: Envelope) -> None:
+        escalations.save_of_inherited_work(session, envelope)
+
     @on_event("work.shared")
     def on_work_shared(self, session: Session, envelope: Envelope) -> None:
         staff.notify_of_shared(session, envelope)

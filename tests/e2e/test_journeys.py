@@ -28,6 +28,7 @@ from tests.journeys.model import Journey, Person
 from tests.journeys.objections import DisputedRecord
 from tests.journeys.personal_data import Audit
 from tests.journeys.records import connect_register
+from tests.journeys.reorganisation import Reorganisation
 from tests.journeys.second_site import CLIENT_PAGE, add_library
 from tests.journeys.story import travel
 from tests.journeys.subscribers import TEST_EVENT, Subscribers
@@ -294,6 +295,13 @@ def test_a_bad_rating_reaches_the_department_and_its_answer_the_author(city, is_
 
 def test_a_resident_rates_a_care_home_that_an_officer_has_imported(city):
     check_care_home(city)
+
+
+def test_a_case_is_taken_up_after_each_change_of_the_city(city):
+    story = Reorganisation(city)
+    story.merge()
+    story.reopen()
+    story.disable_officer()
 
 
 def test_personal_data_is_treated_as_declared(city):

@@ -332,3 +332,22 @@ class WorkShared(Event):
     @property
     def subject(self) -> str:
         return self.notice
+
+
+@dataclass(frozen=True, slots=True)
+class WorkInherited(Event):
+    """The `department` has got open cases in the `region`, from another department or from an officer who has left.
+    Its officers get one notice for all of them."""
+
+    type = "work.inherited"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    department: str
+    region: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice

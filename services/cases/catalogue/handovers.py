@@ -7,16 +7,22 @@ list or file that still names the old department cannot undo it.
 from __future__ import annotations
 
 import json
+import uuid
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.db import job_scheduler
 from chassis.db.database import Session
+from chassis.util import clock
 from onehall.contracts.city import Text
 from onehall.contracts.successors import NO_SUCCESSORS, Handover, HandoverHistory, HandoverPeriod, Successors
 from services.cases.catalogue.service_item import ServiceItem
+
+CHANGED: Final = "handovers-changed"
+"""The job that notifies the offices which have got cases. Its data has the handovers from `before` the change."""
 
 _LOAD: Final = text("SELECT department, region, item, successor, successor_name FROM successors")
 # a trigger on `successors` writes the periods
@@ -75,6 +81,9 @@ def load_history(session: Session) -> HandoverHistory:
 
 def save(session: Session, handovers: Handovers) -> None:
     """Replace all handovers. The caller holds the catalogue's lock, and raises its revision."""
+    before = load(session).successors
+    if before != handovers.successors:
+        job_scheduler.at(session, clock.now(), CHANGED, str(uuid.uuid4()), {"before": before.handovers})
     rows = [
         handover._asdict() | {"successor_name": handovers.names.get(handover.successor)}
         for handover in handovers.successors.handovers

@@ -9,10 +9,11 @@ from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CompanyChanged, WardCasesHeld
+from services.cases.catalogue import handovers
 from services.cases.core.base import rpc_in_transaction
 from services.cases.core.duplicate_claims.service import DuplicateClaimEntrypoints
 from services.cases.core.external_references.commands import add_reference
-from services.cases.core.handling import assignable_officers, staff_departure, ward_holds
+from services.cases.core.handling import assignable_officers, inherited_work, staff_departure, ward_holds
 from services.cases.core.holdings.service import HoldingEntrypoints
 from services.cases.core.key_entrypoints import KeyEntrypoints
 from services.cases.core.parties import company_copies
@@ -36,6 +37,14 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
         self._newest_places()
         with self.database.transaction() as session:
             return staff_departure.release_moved(self.within(session))
+
+    @on_due(handovers.CHANGED)
+    def on_handovers_changed(self, session: Session, due: Due) -> None:
+        inherited_work.notify_successors(session, due)
+
+    @on_due(inherited_work.ANNOUNCE)
+    def on_inherited_work_due(self, session: Session, due: Due) -> None:
+        inherited_work.announce(session, due)
 
     @on_event("ward.cases-held", at_once=True)
     def on_ward_cases_held(self, session: Session, envelope: Envelope) -> None:

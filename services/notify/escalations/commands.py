@@ -20,6 +20,7 @@ from onehall.contracts.events import (
     StaffAdded,
     WebhookFailed,
     WorkCopiesRemain,
+    WorkInherited,
     WorkNotice,
     WorkPaymentUnconfirmed,
 )
@@ -137,6 +138,14 @@ def save_of_new_staff(session: Session, envelope: Envelope) -> None:
     store.add(session, Escalation(envelope.id, "", "", event.department, SUPERVISOR, envelope.time, told=envelope.type))
 
 
+def save_of_inherited_work(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, WorkInherited):
+        raise TypeError(f"{envelope.type} is not about inherited work")
+    about = (envelope.id, "", "", event.department, OFFICER, envelope.time, event.region)
+    store.add(session, Escalation(*about, told=envelope.type))
+
+
 def save_for_supervisors(session: Session, envelope: Envelope) -> None:
     event = envelope.data
     if not isinstance(event, WorkNotice):
@@ -221,6 +230,9 @@ def _can_go_to_nobody(subject: str) -> bool:
 
 def _readdress(escalation: Escalation) -> Escalation:
     """Return the message for the department that has the work today."""
+    if escalation.told == WorkInherited.type:
+        # the event may be newer than this service's copy of the handovers
+        return escalation
     # a department can still be asked for its opinion on a service that has moved away from it
     item = None if kind_of(escalation.told).is_about_opinion else escalation.item
     return replace(escalation, department=current_successors().current(escalation.department, escalation.region, item))

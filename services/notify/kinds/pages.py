@@ -47,6 +47,7 @@ ACCESS_LOG: Final = Page("/account/access-log")
 COMPANIES: Final = Page("/account/companies")
 MANDATES: Final = Page("/account/mandates")
 
+ALL_WORK: Final = Page("/work?shown=all")
 OWN_WORK: Final = Page("/work?shown=mine")
 OPINIONS: Final = Page("/work?shown=opinions")
 WORK_MESSAGE: Final = Page("/work/messages/{number}")

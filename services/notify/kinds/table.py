@@ -332,6 +332,7 @@ TO_STAFF: Final = _by_name(
     Kind("work.given", WORK, Audience.OFFICER, pages.CASE, fields.CASE, Reference.CASE),
     Kind("work.given-department", WORK, Audience.DEPARTMENT, pages.CASE, fields.CASE, Reference.CASE),
     Kind("work.shared", WORK, Audience.OFFICER, pages.OWN_WORK, fields.CASE, Reference.COUNT),
+    Kind("work.inherited", WORK, Audience.DEPARTMENT, pages.ALL_WORK, fields.LINK, Reference.NOTHING),
     Kind("work.basis-lost", WORK, Audience.OFFICER, pages.CASE, fields.CASE, Reference.CASE),
     Kind("work.basis-lost-department", WORK, Audience.DEPARTMENT, pages.CASE, fields.CASE, Reference.CASE),
     Kind("work.appointment-off", WORK, Audience.OFFICER, pages.CASE, fields.CASE, Reference.CASE),

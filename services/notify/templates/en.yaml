@@ -170,6 +170,7 @@ short-subjects:
   work.escalating-department: Claim a case today
   work.escalated: Your case is overdue
   work.given: Case assigned to you
+  work.inherited: Cases to take over
   work.shared: New cases for you
   work.given-department: Case for your office
   work.webhook-failed: Events not delivered
@@ -440,6 +441,13 @@ events:
       Please appoint one, or name a successor for the office. The command onehall doctor names the services.
 
   # to the officer that several cases were assigned to at once. `number` is how many
+  work.inherited:
+    subject: "Your office has cases to take over"
+    body: |
+      Open cases have moved to your office, or their officer can no longer work on them. Their time limits keep running.
+
+      Open the worklist, and claim the cases that nobody has, or assign them to colleagues.
+
   work.shared:
     subject: "{{ number }} cases were assigned to you"
     body: |

@@ -303,6 +303,13 @@ events:
 
       请指定审批人员，或为该办理单位指定承接部门。运行 onehall doctor 可查看涉及的事项。
 
+  work.inherited:
+    subject: "本部门有办件需要接手"
+    body: |
+      有办件划转到了本部门，或者原来的审批人员已不能继续办理。办理期限不变。
+
+      请打开待办，认领还没有人办理的办件，或者指派给同事。
+
   work.shared:
     subject: "有 {{ number }} 件办件交给您办理"
     body: |

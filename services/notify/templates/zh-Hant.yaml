@@ -303,6 +303,13 @@ events:
 
       請指定審批人員，或為該辦理單位指定承接部門。運行 onehall doctor 可查看涉及的事項。
 
+  work.inherited:
+    subject: "本部門有辦件需要接手"
+    body: |
+      有辦件劃轉到了本部門，或者原來的審批人員已不能繼續辦理。辦理期限不變。
+
+      請打開待辦，認領還沒有人辦理的辦件，或者指派給同事。
+
   work.shared:
     subject: "有 {{ number }} 件辦件交由您辦理"
     body: |

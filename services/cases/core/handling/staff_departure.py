@@ -16,6 +16,7 @@ from chassis.domain.staff_posts import Post
 from onehall.contracts.successors import Successors
 from services.cases.catalogue import handovers
 from services.cases.core import store
+from services.cases.core.handling import inherited_work
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import automatic_changes, roles
 from services.cases.rules.workflow.case import Case
@@ -42,6 +43,8 @@ def release_cases(tx: Transaction, account: str) -> None:
         elif case.assignee == account and not _may_keep(tx, post, case, since):
             item = tx.item(case.item, case.item_version)
             store.save_change(tx, automatic_changes.release(case, tx.now, item.procedure))
+            department = tx.places.successors.current(case.handled_by, case.region, case.item)
+            inherited_work.schedule_notice(tx.session, department, case.region)
             released += 1
 
 

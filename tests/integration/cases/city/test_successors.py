@@ -1,5 +1,6 @@
 """A successor has the work of a closed department or office, or of a service that has moved, and nothing else."""
 
+import json
 import uuid
 from contextlib import suppress
 from dataclasses import replace
@@ -10,6 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
+from chassis.db.job_scheduler import Due
 from chassis.diagnostics.finding_records import from_record
 from chassis.domain.department_filter import department_values, in_department
 from chassis.runtime.service import ANONYMOUS
@@ -18,12 +20,13 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.city import empty_directory
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.successors import Successors
-from services.cases.catalogue import cache
+from services.cases.catalogue import cache, handovers
 from services.cases.catalogue.handovers import Handovers
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.source import publishing
 from services.cases.city import commands
 from services.cases.city.edit_context import Editing
+from services.cases.core.handling import inherited_work
 from services.cases.documents.results.licences import family
 from tests.support.cases.city import Replica
 from tests.support.cases.driver import LiveDriver
@@ -268,6 +271,32 @@ def test_the_successor_edits_and_publishes_an_inherited_service(town):
     town.call("refresh_catalogue")
     published = town.call("get_item", town.meals)
     assert (published["department"], published["promised_days"]) == (town.new, 2)
+
+
+def test_an_office_that_gets_open_cases_is_notified_once(town):
+    def announce():
+        for name, handler in (
+            (handovers.CHANGED, inherited_work.notify_successors),
+            (inherited_work.ANNOUNCE, inherited_work.announce),
+        ):
+            jobs = town.query("DELETE FROM schedule WHERE name = :name RETURNING key, due_at, data", name=name)
+            for job in jobs:
+                with town.database.transaction() as session:
+                    handler(session, Due(job.key, job.due_at, json.loads(job.data)))
+        events = town.query("DELETE FROM outbox WHERE body LIKE '%work.inherited%' RETURNING body")
+        departments = [json.loads(event.body)["data"]["department"] for event in events]
+        return [department for department in departments if department in town.names]
+
+    for item in (town.meals, town.meals, town.visits):
+        town.file_case(item)
+    town.change(departments=[town.department(town.third, closed=True, successor=town.new)])
+    assert announce() == []
+    town.change(departments=[town.department(town.old, closed=True, successor=town.new)])
+    assert announce() == [town.new]
+    town.change(departments=[town.department(town.old, closed=False)])
+    assert announce() == [town.old]
+    town.import_list(town.new)
+    assert announce() == [town.new]
 
 
 def test_services_that_lose_their_last_officer_are_named_before_and_after(town):
