@@ -27,6 +27,7 @@ from tests.journeys.mandates import MandateStory, get_licence_back
 from tests.journeys.model import Journey, Person
 from tests.journeys.objections import DisputedRecord
 from tests.journeys.personal_data import Audit
+from tests.journeys.public_answers import CorrectedAnswer, return_and_approve_bulletin
 from tests.journeys.records import connect_register
 from tests.journeys.reorganisation import Reorganisation
 from tests.journeys.second_site import CLIENT_PAGE, add_library
@@ -295,6 +296,17 @@ def test_a_bad_rating_reaches_the_department_and_its_answer_the_author(city, is_
 
 def test_a_resident_rates_a_care_home_that_an_officer_has_imported(city):
     check_care_home(city)
+
+
+def test_a_message_is_answered_and_its_published_answer_corrected(city):
+    story = CorrectedAnswer(city)
+    story.write_and_answer()
+    story.score()
+    story.correct()
+
+
+def test_a_bulletin_is_returned_and_then_approved(city):
+    return_and_approve_bulletin(city)
 
 
 def test_a_case_is_taken_up_after_each_change_of_the_city(city):

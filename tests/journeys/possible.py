@@ -31,6 +31,13 @@ class Attempt:
     mistake: Entry | None = None
     """What is wrong at first. Only a form without fields allows no mistake."""
 
+    def find_form(self, page: Page) -> Form | None:
+        """Of several forms that post to the same path, people take the one that has their fields."""
+        for form in page.forms:
+            if form.is_in_main and form.path.endswith(self.form) and not _list_unoffered(form, self.entry):
+                return form
+        return page.find_form(self.form)
+
 
 def check_possible(city: City, duty: Duty, attempt: Attempt) -> list[Finding]:
     """Follow the link and do the deed. Raise `DeadEnd` if it cannot be done at all."""
@@ -69,18 +76,20 @@ def reach_form(browser: Browser, page: Page, target: str, form: str) -> Page:
 
 def check_attempt(browser: Browser, page: Page, attempt: Attempt) -> list[Finding]:
     """Make the mistake, correct it on the page that comes back, and send the form."""
-    form = page.form(attempt.form)
+    form = attempt.find_form(page) or page.form(attempt.form)
     if attempt.mistake is None:
         _send(browser, form, attempt.entry).require_ok()
         return []
     mistaken = Entry({**attempt.entry.typed, **attempt.mistake.typed}, {**attempt.entry.files, **attempt.mistake.files})
     refusal = _send(browser, form, mistaken)
-    again = refusal.find_form(attempt.form)
+    again = attempt.find_form(refusal)
     if refusal.status == 200 or again is None:
         raise DeadEnd(f"the mistake is taken, or its page has no form to correct it: {refusal}")
+    buttons = {name for name, _, _ in form.buttons}
     lost = []
     for name, value in attempt.entry.typed.items():
-        if isinstance(value, str) and name not in attempt.mistake.typed and not _has_value(again, name, value):
+        is_typed = isinstance(value, str) and name not in buttons
+        if is_typed and name not in attempt.mistake.typed and not _has_value(again, name, str(value)):
             lost.append(name)
     restored = {name: form.values.get(name, []) for name in attempt.mistake.typed}
     _send(browser, again, Entry({**restored, **attempt.entry.typed}, attempt.entry.files)).require_ok()
@@ -124,9 +133,12 @@ def _press(browser: Browser, page: Page, target: str, pressed: set[str], form: s
     return browser.get(links[0])
 
 
-def _send(browser: Browser, form: Form, entry: Entry) -> Page:
+def _list_unoffered(form: Form, entry: Entry) -> list[str]:
     offered = {*form.fields, *form.uploads, *(name for name, _, _ in form.buttons)}
-    unoffered = [name for name, value in {**entry.typed, **entry.files}.items() if value and name not in offered]
-    if unoffered:
+    return [name for name, value in {**entry.typed, **entry.files}.items() if value and name not in offered]
+
+
+def _send(browser: Browser, form: Form, entry: Entry) -> Page:
+    if unoffered := _list_unoffered(form, entry):
         raise DeadEnd(f"the form for {form.path} has no {unoffered}")
     return browser.submit(form, entry.typed, entry.files)

@@ -19,6 +19,7 @@ from tests.support.servers.processes import wait_until
 
 _OFFICE = "园林绿化局"
 _SUCCESSOR_OFFICE = "自然资源局"
+_ONE_CASE = r"在办件 1\b|\b1 [件个]"
 
 
 class Reorganisation:
@@ -55,8 +56,9 @@ class Reorganisation:
 
     def disable_officer(self) -> None:
         since = time.time()
+        self._operator = self._city.sign_in_afresh(self._city.operator)
         question = self._operator.open(f"/operator/staff/{self._officer.subjects[-1]}/disable")
-        require(check_words({"question": question.text}, says="1 件"))
+        require(check_words({"question": question.text}, says=_ONE_CASE))
         self._operator.submit(question.form("/disable"), {"sure": "yes"}).require_ok()
         self._take_up(self._colleague, since)
         self._city.own_api(self._colleague).act(self._number, "accept_and_approve")
@@ -101,7 +103,7 @@ class Reorganisation:
     def _change_department(self, action: str, typed: dict[str, str]) -> None:
         """The page counts the open case before anything moves."""
         question = self._operator.submit(self._operator.open(self._page).form(action), typed).require_ok()
-        require(check_words({"question": question.text}, says="1 件"))
+        require(check_words({"question": question.text}, says=_ONE_CASE))
         self._operator.submit(question.form(action), {"sure": "yes"}).require_ok()
 
     def _take_up(self, officer: Person, since: float) -> None:
@@ -124,10 +126,12 @@ class Reorganisation:
 
         def read_pages() -> dict[str, str]:
             case = f"/cases/{self._number}"
+            # the officer's further actions offer every other office for a transfer
+            staff_page = read_present(open_own_browser(city, officer).open(case)).partition("其他操作")[0]
             return {
                 "service": browser.open(f"/items/{self._item}").text,
                 "page": read_present(browser.open(case)),
-                "staff-page": read_present(open_own_browser(city, officer).open(case)),
+                "staff-page": staff_page,
             }
 
         require_soon(lambda: check_words(read_pages(), says=office, never=never))
