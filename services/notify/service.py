@@ -86,6 +86,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_message_escalated(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_message(session, envelope)
 
+    @on_event("message.waiting")
+    def on_message_waiting(self, session: Session, envelope: Envelope) -> None:
+        escalations.save_of_waiting_message(session, envelope)
+
     @on_event("message.dissatisfied")
     def on_message_dissatisfied(self, session: Session, envelope: Envelope) -> None:
         escalations.notify_of_dissatisfied_writer(session, envelope)

@@ -125,6 +125,7 @@ from onehall.contracts.events.messages import (
     MessagePublished,
     MessageReceived,
     MessageReferred,
+    MessageWaiting,
 )
 from onehall.contracts.events.queue_tickets import TicketChanged
 from onehall.contracts.events.ratings import (
@@ -284,6 +285,7 @@ EVENTS: tuple[type[Event], ...] = (
     MessageMerged,
     MessageAnswered,
     MessageReferred,
+    MessageWaiting,
     MessageClosed,
     MessageCorrected,
     MessageDissatisfied,
@@ -475,6 +477,7 @@ __all__ = [
     "MessagePublished",
     "MessageReceived",
     "MessageReferred",
+    "MessageWaiting",
     "OfferMade",
     "OpinionEnded",
     "OpinionGiven",

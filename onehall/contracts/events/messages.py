@@ -130,3 +130,23 @@ class MessageDissatisfied(Event):
     @property
     def subject(self) -> str:
         return self.notice
+
+
+@dataclass(frozen=True, slots=True)
+class MessageWaiting(Event):
+    """A message has begun to wait for the answer of the `department`: it is new, was passed to it, or was opened again.
+    `region` is its township, if it belongs to one."""
+
+    type = "message.waiting"
+    source = "rating"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    message: str
+    department: str
+    region: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice

@@ -15,6 +15,7 @@ from onehall.contracts.events import (
     CaseEscalated,
     MessageDissatisfied,
     MessageEscalated,
+    MessageWaiting,
     RectificationEscalated,
     RectificationWaiting,
     StaffAdded,
@@ -82,6 +83,15 @@ def save_of_message(session: Session, envelope: Envelope) -> None:
         raise TypeError(f"{envelope.type} is no escalation of a message")
     region = None if event.region == "-" else event.region
     about = (envelope.id, event.message, "", event.department, event.role, envelope.time, region)
+    store.add(session, Escalation(*about, told=envelope.type))
+
+
+def save_of_waiting_message(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, MessageWaiting):
+        raise TypeError(f"{envelope.type} is about no waiting message")
+    region = None if event.region == "-" else event.region
+    about = (envelope.id, event.message, "", event.department, OFFICER, envelope.time, region)
     store.add(session, Escalation(*about, told=envelope.type))
 
 

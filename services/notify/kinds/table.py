@@ -362,6 +362,7 @@ TO_STAFF: Final = _by_name(
          is_about_opinion=True),
     Kind("work.opinion-ended-department", WORK, Audience.DEPARTMENT, pages.OPINIONS, fields.CASE, Reference.CASE,
          is_about_opinion=True),
+    Kind("message.waiting", WORK, Audience.DEPARTMENT, pages.WORK_MESSAGE, fields.NUMBER, Reference.MESSAGE),
     Kind("message.dissatisfied", WORK, Audience.SUPERVISORS, pages.WORK_MESSAGE, fields.NUMBER, Reference.MESSAGE),
     Kind("rectification.to-confirm", WORK, Audience.DEPARTMENT, pages.WORK_RECTIFICATION, fields.ITEM,
          Reference.RECTIFICATION, is_about_rating=True),

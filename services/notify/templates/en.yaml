@@ -155,6 +155,7 @@ short-subjects:
   case.escalated: Overdue case
   case.escalated-further: Overdue case
   case.escalated-unattended: Overdue case
+  message.waiting: Message to answer
   message.dissatisfied: Answer did not help
   message.escalated: Overdue message
   message.escalated-further: Overdue message
@@ -1156,6 +1157,13 @@ events:
       Open your message to read the reason. The answer to you stays the same, and you do not need to do anything.
 
   # to who has the role in the department
+  message.waiting:
+    subject: "A message waits for your answer ({{ number }})"
+    body: |
+      Message {{ number }} from a citizen waits for an answer from your department.
+
+      Open it to see its deadline, and answer it. If another department is responsible, pass it on.
+
   message.dissatisfied:
     subject: "An answer has not helped ({{ number }})"
     body: |

@@ -1018,6 +1018,13 @@ events:
       原因写在留言页面上。给您的答复不受影响，您什么都不用做。
 
   # to who has the role in the department
+  message.waiting:
+    subject: "有一条群众留言待答复（{{ number }}）"
+    body: |
+      群众留言 {{ number }} 正等待本部门答复。
+
+      请打开留言查看期限并答复；如果应由其他部门答复，请转交。
+
   message.dissatisfied:
     subject: "留言人认为答复没有帮助（{{ number }}）"
     body: |

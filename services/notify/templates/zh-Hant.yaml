@@ -1018,6 +1018,13 @@ events:
       原因寫在留言頁面上。給您的答覆不受影響，您不用做任何事。
 
   # to who has the role in the department
+  message.waiting:
+    subject: "有一則留言待答覆（{{ number }}）"
+    body: |
+      留言 {{ number }} 正等待本部門答覆。
+
+      請打開留言查看期限並答覆；如果應由其他部門答覆，請轉交。
+
   message.dissatisfied:
     subject: "留言人認為答覆沒有幫助（{{ number }}）"
     body: |

@@ -47,7 +47,7 @@ from services.rating.feedback_tickets.domain import (
 from services.rating.feedback_tickets.staff_departure import keeps, require_at_work
 from services.rating.messages import domain, publication, store
 from services.rating.messages.domain import Message
-from services.rating.messages.events import emit, emit_dissatisfied
+from services.rating.messages.events import emit, emit_dissatisfied, emit_waiting
 from services.rating.messages.queries import SILENCE, described, list_actions, require_readable
 from services.rating.messages.submission import enforce_rate_limit
 from services.rating.pictures import commands as pictures
@@ -239,7 +239,10 @@ def _hand_on(ctx: ActionContext) -> None:
         elif region != ticket.region and not stays:
             assignment |= {"region": region, "township": COUNTY}
         step = replace(ctx.step, to=ticket.status)
-        emit(ctx.tx, _take(ctx.tx, ticket, "hand_on", step, ctx.text, **assignment), MessageHandedOn)
+        passed = _take(ctx.tx, ticket, "hand_on", step, ctx.text, **assignment)
+        emit(ctx.tx, passed, MessageHandedOn)
+        if passed.status == domain.OPEN:
+            emit_waiting(ctx.tx, passed)
 
 
 def _find_neighbour(ctx: ActionContext, department: str, region: str, township: str | None) -> str | None:
@@ -373,7 +376,10 @@ def _ask(ctx: ActionContext) -> None:
     if ctx.step.keeps_limit and due_on is not None and due_on >= tx.today:
         # the department has at least one whole working day to read what was added
         changes["due_on"] = max(due_on, tx.working_day(ticket.region, 1))
-    pictures.use(tx, ctx.take(**changes), require_pictures(ctx.details.get("pictures")))
+    asked = ctx.take(**changes)
+    pictures.use(tx, asked, require_pictures(ctx.details.get("pictures")))
+    if ticket.status != domain.OPEN:
+        emit_waiting(tx, asked)
 
 
 def _close(ctx: ActionContext) -> None:
@@ -391,7 +397,7 @@ def _withdraw(ctx: ActionContext) -> None:
     ctx.take(outcome=domain.WITHDRAWN)
     for ticket, message in _release_merged(ctx):
         step, limit = _on_its_own(message, domain.first_step(ticket.topic))
-        _take(ctx.tx.acting_as(SYSTEM), ticket, "separate", step, None, **limit)
+        emit_waiting(ctx.tx, _take(ctx.tx.acting_as(SYSTEM), ticket, "separate", step, None, **limit))
 
 
 def _publish(ctx: ActionContext) -> None:

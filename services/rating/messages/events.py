@@ -6,9 +6,11 @@ import uuid
 from dataclasses import replace
 
 from chassis.messaging import outbox
-from onehall.contracts.events import MessageDissatisfied, MessageEscalated, MessageEvent
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import MessageDissatisfied, MessageEscalated, MessageEvent, MessageWaiting
 from services.rating.feedback_tickets import store as ticket_store
 from services.rating.feedback_tickets.domain import OVERDUE, Ticket
+from services.rating.townships import find_township
 from services.rating.transaction import Transaction
 
 
@@ -23,6 +25,15 @@ def emit(tx: Transaction, ticket: Ticket, event: type[MessageEvent]) -> None:
     # the writer may work for a department, too, but has written as a citizen
     actor = replace(tx.actor, roles=()) if tx.actor.subject == ticket.asker else tx.actor
     outbox.add(tx.session, notice, sequence=1, actor=actor)
+
+
+def emit_waiting(tx: Transaction, ticket: Ticket) -> None:
+    """Add the event by which a department's officers are notified that a message waits for their answer."""
+    region = find_township(ticket.region, ticket.township) or ticket.region
+    event = MessageWaiting(
+        notice=str(uuid.uuid4()), message=ticket.id, department=ticket.department or "-", region=region or "-"
+    )
+    outbox.add(tx.session, event, sequence=1, actor=SYSTEM)
 
 
 def emit_dissatisfied(tx: Transaction, ticket: Ticket) -> None:

@@ -21,7 +21,7 @@ from services.rating.feedback_tickets.domain import MESSAGE, Ticket, require_tex
 from services.rating.feedback_tickets.views import ticket_view
 from services.rating.messages import domain, store
 from services.rating.messages.domain import PRIVATE, WISHED, Message, Written
-from services.rating.messages.events import emit
+from services.rating.messages.events import emit, emit_waiting
 from services.rating.messages.queries import get_message
 from services.rating.pictures import commands as pictures
 from services.rating.pictures.commands import require_pictures
@@ -137,6 +137,7 @@ def save_message(
         added = replace(added, publication=PRIVATE, is_objection=True, is_restricted=is_restricted)
     store.add(tx, added, request_key, request)
     pictures.use(tx, begun, sent)
+    emit_waiting(tx, begun)
     return SavedMessage(begun.id, begun)
 
 

@@ -50,9 +50,23 @@ def test_a_question_gets_its_answer_and_the_writer_says_whether_it_helped(hall):
     closed = hall.act(writer, message, "close", solved=True, score=5)
     assert (closed["status"], closed["outcome"], closed["score"]) == ("closed", "solved", 5)
     types, bodies = hall.events(message)
-    assert types == ["message.received", "message.answered"]
+    assert types == ["message.received", "message.waiting", "message.answered"]
     assert "park?" not in bodies
     assert "Behind" not in bodies
+
+
+def test_a_department_is_notified_whenever_a_message_begins_to_wait_for_it(hall):
+    def count_notices():
+        return hall.events(message)[0].count("message.waiting")
+
+    writer, message = hall.write()
+    hall.act(writer, message, "ask", "And when?")
+    assert count_notices() == 1
+    hall.act(hall.officer, message, "hand_on", "It is a road", to={"department": hall.roads})
+    assert count_notices() == 2
+    hall.act(hall.other, message, "answer", "Tomorrow.")
+    hall.act(writer, message, "ask", "At what time?")
+    assert count_notices() == 3
 
 
 def test_who_adds_something_on_the_last_evening_leaves_the_department_a_whole_working_day(hall):
@@ -141,7 +155,7 @@ def test_deadline_is_extended_once_from_its_last_day(hall):
     with pytest.raises(ActionNotAllowed) as refused:
         hall.act(hall.officer, message, "prolong", "And again")
     assert refused.value.args == ("prolong", "open", prolonged["actions"])
-    assert hall.events(message)[0] == ["message.received", "message.prolonged"]
+    assert hall.events(message)[0] == ["message.received", "message.waiting", "message.prolonged"]
 
 
 def test_follow_up_question_reopens_with_a_new_deadline(hall):
@@ -182,7 +196,7 @@ def test_overdue_message_escalates_to_each_level(hall):
     hall.pass_time(10)
     assert hall.see(hall.officer, message)["due_state"] == "escalated"
     types, bodies = hall.events(message)
-    assert types == ["message.received", "message.escalated", "message.escalated"]
+    assert types == ["message.received", "message.waiting", "message.escalated", "message.escalated"]
     assert bodies.index('"supervisor"') < bodies.index('"operator"')
 
 
@@ -278,7 +292,7 @@ def test_merged_messages_go_with_the_one_that_is_answered(hall):
     hall.act(hall.other, first, "refer", competent="The district court")
     seen = hall.see(writer, second)
     assert (seen["outcome"], seen["competent"]) == ("referred", "The district court")
-    steps = ["received", "merged", "prolonged", "handed-on", "referred"]
+    steps = ["received", "waiting", "merged", "prolonged", "handed-on", "referred"]
     assert hall.events(second)[0] == [f"message.{what}" for what in steps]
 
 

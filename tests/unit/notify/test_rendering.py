@@ -171,6 +171,7 @@ def test_notification_about_a_message_links_to_where_its_reader_can_act(event: s
     text = render_mail(Topic(event, "k7mq-4xhd-w2pn", "", "civil-affairs"), locale, {}, BASE_URL, "Wang")
     page = {
         "message.dissatisfied": "work/messages/k7mq-4xhd-w2pn",
+        "message.waiting": "work/messages/k7mq-4xhd-w2pn",
         "message.escalated": "work/messages/k7mq-4xhd-w2pn",
         "message.escalated-further": "operator/staff",
         "message.escalated-unattended": "operator/staff",
