@@ -31,7 +31,7 @@ work = Router(prefix="/work/messages")
 PAGE_SIZE: Final = 20
 SHOWN: Final = ("all", "mine", "to-publish", "dissatisfied", "closed")
 SCORES: Final = ("5", "4", "3", "2", "1")
-TYPED: Final = ("note", "department", "competent", "into", "solved", "score")
+TYPED: Final = ("note", "department", "competent", "into", "solved", "score", "comment")
 FIELD_OF: Final = {"/action": "actions", "/to": "department"}
 
 _HAN: Final = re.compile("[\u3400-\u9fff]")
@@ -101,7 +101,7 @@ async def _show(
         scores=SCORES,
         pictures=pictures,
         accepted=ACCEPTED,
-        just_written="written" in page.request.query_params,
+        just_written="written" in page.request.query_params and message["status"] == "open",
     )
 
 
@@ -142,8 +142,11 @@ async def _act(page: Page, message_id: str, back: str) -> Response:
         return await _show(page, message_id, 422 if errors else 200, errors, posted, pictures)
     if action == "withdraw" and not is_confirmed(posted):
         return await _confirm_withdrawal(page, message_id, posted)
+    # the writer's page has one text box for a further question, and another for the rating
+    note_field = "comment" if action == "close" else "note"
+    fields = FIELD_OF | {"/note": note_field}
     try:
-        note = with_standard_text(posted, "note")
+        note = with_standard_text(posted, note_field)
         details = await _details(page, posted, action) | {"pictures": pictures}
         if back.startswith(work.prefix):
             details["revision"] = revision_read(posted)
@@ -155,7 +158,7 @@ async def _act(page: Page, message_id: str, back: str) -> Response:
             errors = {"township": page.translate("message.several-townships")}
             return await _show(page, message_id, 422, errors, posted, pictures, fault["value"])
         errors = {
-            FIELD_OF.get(each["pointer"], each["pointer"][1:]): describe_error(each, page.translate)
+            fields.get(each["pointer"], each["pointer"][1:]): describe_error(each, page.translate)
             for each in error.faults
         }
         return await _show(page, message_id, 422, errors, posted, pictures)

@@ -171,3 +171,11 @@ def test_the_upgrade_takes_only_overtaken_answers_off_the_public_pages(hall, mon
 def test_a_published_question_is_found_by_words_that_stand_apart(hall, query, is_found):
     publish(hall, text="老年优待证丢了怎么补办")
     assert bool(hall.call(NOBODY, queries.list_published, query, None, hall.parks, None, None)["items"]) == is_found
+
+
+def test_the_reason_for_a_rating_reaches_the_department_but_not_the_public(hall):
+    writer, message = publish(hall)
+    hall.act(writer, message, "close", "Nobody came.", solved=False, score=1)
+    corrected = hall.act(hall.officer, message, "correct", "It is free.")
+    assert "Nobody came." in [entry["text"] for entry in corrected["history"]]
+    assert read_public(hall, message) == ["Where is the park?", "It is free."]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from tests.support.gateway.department_messages import MESSAGE, OF_PARKS, SEEN_BY_OFFICER, THREAD
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.staff_admin import POSTED
@@ -53,3 +54,58 @@ def test_a_published_answer_can_be_corrected_and_says_when():
     _, gateway = signed_in({"rating.get_message": thread, "rating.get_published_message": published}, **OF_PARKS)
     assert "It replaces the published answer" in gateway.get(f"/work/messages/{ID}", headers=ENGLISH).text
     assert "Corrected " in gateway.get(f"/answers/{ID}", headers=ENGLISH).text
+
+
+def test_the_writer_can_say_why_the_answer_did_not_help():
+    thread = THREAD | {"status": "answered", "actions": ["ask", "close"]}
+    rpc, gateway = signed_in({"rating.get_message": thread, "rating.act_on_message": thread})
+    assert 'name="comment"' in gateway.get(f"/messages/{ID}").text
+    gateway.post(f"/messages/{ID}", data={"action": "close", "solved": "no", "score": "1", "comment": "Nobody came."})
+    assert list(rpc.of("rating.act_on_message")[0][1:3]) == ["close", "Nobody came."]
+
+
+@pytest.mark.parametrize(
+    ("actions", "error"),
+    [
+        (["ask", "close"], InvalidInput([Fault(pointer="/score", rule="required", value=None)])),
+        (["ask"], ActionNotAllowed("close", "closed", ["ask"])),
+    ],
+)
+def test_a_refused_rating_keeps_its_comment(actions, error):
+    _, gateway = signed_in({"rating.get_message": THREAD | {"actions": actions}, "rating.act_on_message": error})
+    page = gateway.post(f"/messages/{ID}", data={"action": "close", "solved": "no", "comment": "Nobody came."})
+    assert page.text.count("Nobody came.") == 1
+
+
+@pytest.mark.parametrize(("status", "is_promised"), [("open", True), ("answered", False)])
+def test_a_reload_promises_no_answer_that_is_there_already(status, is_promised):
+    _, gateway = signed_in({"rating.get_message": THREAD | {"status": status}})
+    page = gateway.get(f"/messages/{ID}?written=1", headers=ENGLISH)
+    assert ("when there is an answer" in page.text) == is_promised
+
+
+@pytest.mark.parametrize(("is_mine", "words"), [(True, "Assigned to me"), (False, "Assigned to a colleague")])
+def test_staff_see_whether_a_message_is_assigned(is_mine, words):
+    thread = SEEN_BY_OFFICER | {"is_assigned": True, "is_mine": is_mine, "actions": ["claim"]}
+    _, gateway = signed_in({"rating.get_message": thread}, **OF_PARKS)
+    page = gateway.get(f"/work/messages/{ID}", headers=ENGLISH).text
+    assert words in page
+    assert ('value="claim"' in page) != is_mine
+
+
+def test_staff_read_to_which_office_the_writer_was_referred():
+    thread = SEEN_BY_OFFICER | {"competent": "Transport Bureau", "actions": []}
+    _, gateway = signed_in({"rating.get_message": thread}, **OF_PARKS)
+    assert "Transport Bureau" in gateway.get(f"/work/messages/{ID}").text
+
+
+@pytest.mark.parametrize(
+    ("pointer", "value", "advice"),
+    [("/checked", None, "such as a name or a phone number"), ("/action", "id-number", "remove the number")],
+)
+def test_a_refused_correction_says_what_to_look_for(pointer, value, advice):
+    thread = SEEN_BY_OFFICER | {"publication": "published", "actions": ["correct"], "identifying": []}
+    refused = InvalidInput([Fault(pointer=pointer, rule="identifying", value=value)])
+    _, gateway = signed_in({"rating.get_message": thread, "rating.act_on_message": refused}, **OF_PARKS)
+    page = gateway.post(f"/work/messages/{ID}", data={"action": "correct", "note": "Call us."}, headers=ENGLISH)
+    assert advice in page.text
