@@ -87,7 +87,7 @@ def describe_for_officer(
         view["has_more_payments"] = len(payments) > MAX_SHOWN
     on_page = {match.holding.number for match in (*shown, *shown_payments)}.union(approved_repeats)
     if read := sorted(on_page & grants.keys()):
-        view["payments"] = {number: list(map(_describe_grant, grants[number])) for number in read}
+        view["payments"] = {number: _describe_grants(grants[number]) for number in read}
         access_log.log_officer_access(tx, [cases[number] for number in read])
     return view
 
@@ -140,6 +140,11 @@ def _describe(tx: Transaction, other: Case, found: Match) -> EarlierCase:
         details["excuse"] = found.excuse
     described["details"] = details
     return described
+
+
+def _describe_grants(grants: list[Grant]) -> list[EarlierPayment]:
+    """A reply to a request for government information pays nothing."""
+    return [_describe_grant(grant) for grant in grants if not grant.content.withholding]
 
 
 def _describe_grant(grant: Grant) -> EarlierPayment:

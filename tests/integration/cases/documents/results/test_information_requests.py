@@ -184,3 +184,11 @@ def test_the_officer_chooses_one_answer_and_clients_may_still_send_joined_ones(o
     for joined in ("not-held", "not-processed"):
         decided = office.act(office.apply("imported"), "accept_and_refuse", note="无法提供", withholding=joined)
         assert decided["decision"] == "refused"
+
+
+def test_an_earlier_reply_is_not_described_as_a_payment(office):
+    first, second = office.apply("imported"), office.apply("imported")
+    assert office.press(first, REPLY | {"withholding.approved": "none"}).status_code == 303
+    page = office.open(second).text
+    assert f'id="earlier-{first}"' in page
+    assert translate("earlier-cases.no-amount") not in page
