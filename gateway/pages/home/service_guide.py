@@ -88,7 +88,8 @@ class ServiceGuide:
     def time_note(self) -> str:
         """The time that comes on top of `time_limit`."""
         limit = self._describe_limit("promised_days") or self.statutory_limit
-        if not limit:
+        # the limit of a request for government information counts from its receipt, so it includes the check
+        if not limit or self.item.get("information_request"):
             return ""
         checking = limit_in_words(acceptance_days(self.item), WORKING, self.translate)
         if self.item.get("is_instant"):

@@ -237,6 +237,11 @@ def test_the_promised_time_names_the_working_days_for_checking(days: int | None,
     assert "Checking your documents" not in english_text_of(item | {"online": False})
 
 
+def test_no_days_for_checking_are_added_to_a_request_for_government_information() -> None:
+    item = offered("elderly-card") | {"information_request": True}
+    assert "Checking your documents first" not in english_text_of(item)
+
+
 def test_a_service_without_documents_announces_no_check_of_them() -> None:
     page = english_text_of(offered("elderly-card") | {"documents": []})
     assert "Checking your application first takes" in page
