@@ -56,7 +56,7 @@ def error_text_of(dependency: str, error: str) -> str:
     """Return the key of the text that says what is wrong with a dependency. For an external login (upstream) or its
     office, the first word of `error` selects a more exact text."""
     if dependency == dependency_health.provider("mail") and findings.is_smtp_refusal(error):
-        return "mail-refusal.says"
+        return "part-fails.mail-refused"
     key = f"upstream-fault.{error.partition(' ')[0]}"
     is_of_upstream = dependency.startswith((dependency_health.upstream(""), dependency_health.office("")))
     return key if is_of_upstream and findings.has_text(key) else "part-fails.says"

@@ -70,6 +70,6 @@ def test_operators_are_not_advised_to_start_a_mail_server_that_answers() -> None
     assert refused.value.reason == "greeting 554"
     for fault in (refused.value.reason, "login 535", "sender 553", "552"):
         assert advise(fault).startswith("The mail server is running")
-        assert impact.error_text_of("provider mail", fault) == "mail-refusal.says"
+        assert impact.error_text_of("provider mail", fault) == "part-fails.mail-refused"
     assert "certificate" in advise("SSLCertVerificationError")
     assert advise("ConnectionRefusedError").startswith("Start the mail server")
