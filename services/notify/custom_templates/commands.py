@@ -210,7 +210,8 @@ def preview(
     takes. This needs no database."""
     cleaned = validation.require_texts(event, texts)
     validation.require_readable(event, cleaned)
-    topic = Topic(event, number, "-", "-", case_state or validation.EXAMPLE, ticket=validation.EXAMPLE_TICKET)
+    state = case_state or validation.EXAMPLE
+    topic = Topic(event, number, "-", state.department or "-", state, ticket=validation.EXAMPLE_TICKET)
     called = names or validation.EXAMPLE_NAMES
     form = CHANNELS[channel or MAIL].form
     shown = {

@@ -21,6 +21,8 @@ from services.notify.rendering import ENVIRONMENT, CaseState, Topic, render
 MAX_SUBJECT: Final = 200
 MAX_BODY: Final = 5_000
 
+_EXAMPLE_DEPARTMENT: Final = {"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"}
+
 EXAMPLE: Final = CaseState(
     "correction_requested",
     missing=({"zh-Hans": "租赁合同", "zh-Hant": "租賃合約", "en": "Lease"},),
@@ -29,7 +31,8 @@ EXAMPLE: Final = CaseState(
     delivery=("download", "counter"),
     valid_until=date(2027, 12, 31),
     code="abcde-fghjk",
-    office={"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"},
+    department_name=_EXAMPLE_DEPARTMENT,
+    office=_EXAMPLE_DEPARTMENT,
     collect_at={
         "hall": None,
         "name": {"zh-Hans": "市民中心政务大厅", "zh-Hant": "市民中心政務大廳", "en": "Civic Centre hall"},

@@ -316,12 +316,13 @@ class TemplateTests(Notifications):
         """Return the case that a test message is about: the one that the operator has named, whatever its status, or an
         invented one."""
         case_state = await self._case_states.get(claim.number) if claim.number else None
+        state = case_state or EXAMPLE
         return Topic(
             claim.event,
             claim.number or EXAMPLE_NUMBER,
             claim.item or "-",
-            "-",
-            case_state or EXAMPLE,
+            state.department or "-",
+            state,
             ticket=EXAMPLE_TICKET,
         )
 

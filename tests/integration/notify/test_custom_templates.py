@@ -220,6 +220,12 @@ def test_sms_preview_renders_the_template_and_counts_segments():
     assert long["zh-Hans"]["parts"] == 2
 
 
+def test_the_preview_of_an_invented_case_names_a_department():
+    written = texts(body="Ask the {{ department }}")
+    shown = commands.preview("case.escalated-further", "", written, None, {}, "https://hall.example", "7")
+    assert "Ask the Civil Affairs Bureau" in shown["en"]["body"]
+
+
 @pytest.mark.parametrize("event", [event for event in commands.offered() if not kind_of(event).is_in_work_digest])
 def test_every_shipped_text_can_become_a_text_message(desk, event):
     beginning = desk.do(commands.get_text, event, "sms")["texts"]
