@@ -284,7 +284,8 @@ def test_closing_shows_what_depends_on_the_entry_and_saves_only_when_confirmed(o
     assert "由民政局承接" in operator.get("departments")
     assert "/operator/clients?search=ageing" in operator.get("departments/ageing")
     operator.rpc.answers["cases.change_directory"] = lambda *sent: operator._change(*sent) | {"returning": [usage]}
-    assert "2 个事项、1,200 件在办件将从民政局划回" in operator.post("departments/ageing/reopen").text
+    question = operator.post("departments/ageing/reopen").text
+    assert "全部事项和在办件将从民政局划回，其中已开通的事项 2 个、在办件 1,200 件" in question
     assert operator.last("departments")["closed"]
     operator.post("departments/ageing/reopen", {"sure": "yes", "revision": "2"})
     assert "successor" not in operator.last("departments")
