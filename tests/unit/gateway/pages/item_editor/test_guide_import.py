@@ -66,3 +66,9 @@ def test_the_difference_of_a_guide_that_is_not_open_names_its_situations() -> No
     service = Difference("changed", guide("声明"), guide("回执")).view({})
     changes = describe_differences([service], CATALOGUES["zh-Hans"])[0]["changes"]
     assert "情形：补办" in str(changes)
+
+
+def test_the_unit_of_time_limits_is_chosen_and_not_typed() -> None:
+    _, client = signed_in({}, roles=["operator"])
+    page = client.get("/operator/imports", headers=EN).text
+    assert '<option value="working">Working days</option><option value="calendar">Calendar days</option>' in page
