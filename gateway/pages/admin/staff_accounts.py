@@ -256,10 +256,12 @@ def _errors_by_field(page: Page, invalid: InvalidInput, form: str = "") -> dict[
     prefix = f"{form}-" if form else ""
     errors: dict[str, str] = {}
     for field_error in invalid.faults:
-        errors.setdefault(
-            prefix + field_error["pointer"].strip("/"),
-            describe_error(_with_role_names(field_error, page), page.translate),
-        )
+        field = field_error["pointer"].strip("/")
+        if (field, field_error["rule"]) == ("roles", "needsRole"):
+            message = page.translate("operator.needs-officer")
+        else:
+            message = describe_error(_with_role_names(field_error, page), page.translate)
+        errors.setdefault(prefix + field, message)
     return errors
 
 

@@ -204,12 +204,19 @@ def test_validation_error_is_shown_at_the_field_of_its_form():
 
 
 def test_validation_error_uses_translated_role_names():
-    error = InvalidInput([{"pointer": "/roles", "rule": "needsRole", "value": ["officer"]}])
+    error = InvalidInput([{"pointer": "/department", "rule": "needsRole", "value": ["officer"]}])
     _, gateway = at("operator", grant_role=error)
     posted = POSTED | {"Accept-Language": "zh-Hans"}
     page = gateway.post(f"/operator/staff/{ID}/grant", data={"roles": ["supervisor"]}, headers=posted).text
     assert "审批人员。" in page
     assert "主管人员" in page
+
+
+def test_an_editor_who_is_no_officer_is_refused_with_what_to_tick():
+    error = InvalidInput([{"pointer": "/roles", "rule": "needsRole", "value": ["officer"]}])
+    _, gateway = at("operator", grant_role=error)
+    page = gateway.post(f"/operator/staff/{ID}/grant", data={"roles": ["editor"]}, headers=POSTED).text
+    assert "Tick “officer”, too." in page
 
 
 def test_setup_link_of_a_new_member_is_on_the_page_and_in_no_url():
