@@ -13,7 +13,7 @@ from services.rating import domain as ratings
 from services.rating.feedback_tickets import queries as tickets
 from services.rating.feedback_tickets import staff_names
 from services.rating.feedback_tickets import store as ticket_store
-from services.rating.feedback_tickets.domain import ASKER, RECTIFICATION, Ticket, parties_of
+from services.rating.feedback_tickets.domain import ASKER, RECTIFICATION, REVIEWER, Ticket, parties_of
 from services.rating.feedback_tickets.views import ticket_view
 from services.rating.pictures.queries import with_pictures
 from services.rating.rectifications import domain, store
@@ -31,10 +31,14 @@ def list_rectifications(
     staff_names.save_name(tx, name)
     names = staff_names.names_of(tx, listed)
     rated = store.list_rated(tx, [ticket.id for ticket in listed])
-    items = [
-        with_rating(ticket_view(tx, ticket), rated[ticket.id]) | {"assigned_name": names.get(ticket.handler or "")}
-        for ticket in listed
-    ]
+    items = []
+    for ticket in listed:
+        row = with_rating(ticket_view(tx, ticket), rated[ticket.id])
+        row["assigned_name"] = names.get(ticket.handler or "")
+        # the handler works for the rated department, so nobody has taken the review
+        if REVIEWER in parties_of(tx.actor, ticket):
+            row["is_assigned"] = False
+        items.append(row)
     return page | {"items": items}
 
 

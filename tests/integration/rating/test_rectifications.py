@@ -81,6 +81,13 @@ def test_all_work_of_a_supervisor_includes_what_they_have_to_review(office):
         assert office.within(actor, count_work)["rectification"] == len(expected)
 
 
+def test_a_review_does_not_read_as_taken_by_the_reviewers_colleague(office):
+    office.go(office.rate(office.opinion()), "verify", "appeal")
+    for actor, is_assigned in ((office.supervisor, True), (office.reviewer, False)):
+        (row,) = office.within(actor, lambda tx: queries.list_rectifications(tx, "all", None, None))["items"]
+        assert row["is_assigned"] is is_assigned
+
+
 def test_a_good_rating_opens_nothing(office):
     assert [office.rate(office.opinion(score)) for score in (3, 4, 5)] == [None, None, None]
 
