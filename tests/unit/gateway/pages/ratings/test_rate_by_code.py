@@ -199,6 +199,7 @@ def test_the_answer_is_for_whoever_has_the_code(rpc):
     gateway = make_gateway_client(rpc)
     page = gateway.post("/rate/answer", data={"code": CODE}, headers=ENGLISH)
     assert "Sorry." in page.text
+    assert "March 2026" in page.text
     assert "&lt;i&gt;" in page.text
     rpc.answers["rating.reply_to_answer"] = rating | {"actions": []}
     assert 'name="reply"' not in gateway.post("/rate/answer", data={"code": CODE, "reply": "satisfied"}).text
