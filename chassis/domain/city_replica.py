@@ -8,12 +8,12 @@ from __future__ import annotations
 
 import json
 import logging
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any, Final
 
-from sqlalchemy import text
+from sqlalchemy import Row, text
 
 from chassis.db.database import Database, Session
 from chassis.domain.places import Places
@@ -110,6 +110,9 @@ class CityCopy:
         except ServiceUnavailable:
             log.debug("the database cannot be used, so the last copy of the directory stays in use")
             return
+        self.update(rows)
+
+    def update(self, rows: Sequence[Row[Any]]) -> None:
         # another greenlet may have read a later edition in the meantime
         if rows and rows[0].edition > self.edition:
             content = json.loads("".join(row.content for row in rows))
@@ -118,6 +121,13 @@ class CityCopy:
             self.edition = rows[0].edition
             self.site = content["site"]
         self.is_loaded = True
+
+
+def load(session: Session) -> CityCopy:
+    """Return the copy as this transaction sees it. `COPY` may be some seconds older."""
+    copy = CityCopy()
+    copy.update(session.execute(_LOAD, {"known": copy.edition}).all())
+    return copy
 
 
 COPY: Final = CityCopy()

@@ -42,7 +42,11 @@ class CityFollower(Service):
     def on_city_announced(self, session: Session, envelope: Envelope) -> None:
         if not isinstance(envelope.data, CityAnnounced):
             raise TypeError(f"{envelope.type} announces no city")
+        self.before_city_changes(session)
         city_replica.save(session, envelope.data)
+
+    def before_city_changes(self, session: Session) -> None:
+        """A service overrides this to read the copy before a part of an announcement is saved."""
 
     @timer(interval=scaled(city_replica.POLL_SECONDS))
     def reload_city(self) -> None:

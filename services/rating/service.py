@@ -16,6 +16,7 @@ from chassis.runtime.dead_letter_entrypoints import DeadLetterEntrypoints
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
+from chassis.util import clock
 from onehall.contracts.envelope import Envelope
 from services.rating import default_ratings, diagnostics, nightly_jobs, queries
 from services.rating.base import rpc_in_transaction
@@ -23,8 +24,8 @@ from services.rating.encounters import commands as encounter_commands
 from services.rating.encounters import invitations
 from services.rating.encounters.service import EncounterEntrypoints
 from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets import inherited_work, staff_departure
 from services.rating.feedback_tickets import queries as ticket_queries
-from services.rating.feedback_tickets import staff_departure
 from services.rating.feedback_tickets.domain import MESSAGE, RECTIFICATION
 from services.rating.key_entrypoints import KeyEntrypoints
 from services.rating.messages import actions
@@ -85,6 +86,19 @@ class RatingService(
     @on_due(staff_posts.GIVE_BACK)
     def on_left(self, session: Session, due: Due) -> None:
         staff_departure.release_tickets(self.within(session), due.key)
+
+    def before_city_changes(self, session: Session) -> None:
+        # with a places file, this service does not follow the announced handovers
+        if self.settings.places_file is None:
+            inherited_work.schedule_comparison(session, clock.now())
+
+    @on_due(inherited_work.COMPARE)
+    def on_city_changed(self, session: Session, due: Due) -> None:
+        inherited_work.notify_successors(self.within(session), due)
+
+    @on_due(inherited_work.ANNOUNCE)
+    def on_inherited_work_due(self, session: Session, due: Due) -> None:
+        inherited_work.announce(self.within(session), due)
 
     @timer(interval=deadline_recalculation.INTERVAL_SECONDS)
     def count_limits_anew(self) -> None:

@@ -135,7 +135,8 @@ class MessageDissatisfied(Event):
 @dataclass(frozen=True, slots=True)
 class MessageWaiting(Event):
     """A message has begun to wait for the answer of the `department`: it is new, was passed to it, or was opened again.
-    `region` is its township, if it belongs to one."""
+    `region` is its township, if it belongs to one. `message` is `-` for all that the department has got from another
+    one, or from an officer who has left."""
 
     type = "message.waiting"
     source = "rating"

@@ -17,6 +17,7 @@ TO_CONFIRM: Final = "to-confirm"
 TO_VERIFY: Final = "to-verify"
 TO_REVIEW: Final = "to-review"
 TO_CONTINUE: Final = "to-continue"
+TO_TAKE_OVER: Final = "to-take-over"
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,8 +106,9 @@ class RectificationClosed(RectificationEvent):
 class RectificationWaiting(Event):
     """It is the turn of `department` to work on a bad rating, and its staff are notified.
 
-    `task` is `to-confirm`, `to-verify`, `to-review` or `to-continue`. If the event follows what an anonymous author has
-    done, it names neither `rectification` nor `item`, and may stand for several ratings.
+    `task` is `to-confirm`, `to-verify`, `to-review`, `to-continue` or `to-take-over`. If the event follows what an
+    anonymous author has done, or if the work has changed hands, it names neither `rectification` nor `item`, and may
+    stand for several ratings.
     """
 
     type = "rectification.waiting"

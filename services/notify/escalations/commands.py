@@ -25,7 +25,7 @@ from onehall.contracts.events import (
     WorkNotice,
     WorkPaymentUnconfirmed,
 )
-from onehall.contracts.events.rectifications import TO_REVIEW
+from onehall.contracts.events.rectifications import TO_REVIEW, TO_TAKE_OVER
 from services.notify import escalation_store as store
 from services.notify import metrics
 from services.notify import store as messages
@@ -51,6 +51,9 @@ the department have no ending: `case.escalated`."""
 TO_DEPARTMENT: Final = "-department"
 """The ending in the names of texts that go to all officers of a department: a case was passed to the department, or no
 officer there has it."""
+
+MESSAGES_INHERITED: Final = "work.messages-inherited"
+_OF_INHERITED_WORK: Final = (WorkInherited.type, MESSAGES_INHERITED, f"rectification.{TO_TAKE_OVER}")
 
 OFFICER: Final = "officer"
 SUPERVISOR: Final = "supervisor"
@@ -91,8 +94,9 @@ def save_of_waiting_message(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, MessageWaiting):
         raise TypeError(f"{envelope.type} is about no waiting message")
     region = None if event.region == "-" else event.region
-    about = (envelope.id, event.message, "", event.department, OFFICER, envelope.time, region)
-    store.add(session, Escalation(*about, told=envelope.type))
+    message = read_text(event.message) or ""
+    about = (envelope.id, message, "", event.department, OFFICER, envelope.time, region)
+    store.add(session, Escalation(*about, told=envelope.type if message else MESSAGES_INHERITED))
 
 
 def notify_of_dissatisfied_writer(session: Session, envelope: Envelope) -> None:
@@ -240,7 +244,7 @@ def _can_go_to_nobody(subject: str) -> bool:
 
 def _readdress(escalation: Escalation) -> Escalation:
     """Return the message for the department that has the work today."""
-    if escalation.told == WorkInherited.type:
+    if escalation.told in _OF_INHERITED_WORK:
         # the event may be newer than this service's copy of the handovers
         return escalation
     # a department can still be asked for its opinion on a service that has moved away from it

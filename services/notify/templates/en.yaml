@@ -164,6 +164,7 @@ short-subjects:
   rectification.to-verify: New bad rating
   rectification.to-review: Rating to review
   rectification.to-continue: Bad rating returned
+  rectification.to-take-over: Ratings to take over
   rectification.escalated: Overdue bad rating
   rectification.escalated-further: Overdue bad rating
   rectification.escalated-unattended: Overdue bad rating
@@ -172,6 +173,7 @@ short-subjects:
   work.escalated: Your case is overdue
   work.given: Case assigned to you
   work.inherited: Cases to take over
+  work.messages-inherited: Take over messages
   work.shared: New cases for you
   work.given-department: Case for your office
   work.webhook-failed: Events not delivered
@@ -441,7 +443,6 @@ events:
 
       Please appoint one, or name a successor for the office. The command onehall doctor names the services.
 
-  # to the officer that several cases were assigned to at once. `number` is how many
   work.inherited:
     subject: "Your office has cases to take over"
     body: |
@@ -449,6 +450,7 @@ events:
 
       Open the worklist, and claim the cases that nobody has, or assign them to colleagues.
 
+  # to the officer that several cases were assigned to at once. `number` is how many
   work.shared:
     subject: "{{ number }} cases were assigned to you"
     body: |
@@ -1157,6 +1159,13 @@ events:
       Open your message to read the reason. The answer to you stays the same, and you do not need to do anything.
 
   # to who has the role in the department
+  work.messages-inherited:
+    subject: "Your office has messages to take over"
+    body: |
+      Open messages from citizens have moved to your office, or their officer can no longer work on them. Their time limits keep running.
+
+      Open "Messages from citizens", and answer them.
+
   message.waiting:
     subject: "A message waits for your answer ({{ number }})"
     body: |
@@ -1235,6 +1244,13 @@ events:
       A department has appealed against a bad rating, or the citizen is not satisfied with what it has done. The time limit for your review has begun.
 
       Please read both sides, and decide. You find all ratings that wait for you under "Bad ratings".
+
+  rectification.to-take-over:
+    subject: "Your office has bad ratings to take over"
+    body: |
+      Open bad ratings have moved to your office, or their officer can no longer work on them. Their time limits keep running.
+
+      Open "Bad ratings", and continue the work on them.
 
   rectification.to-continue:
     subject: "Bad rating returned, please continue{% if item %}: {{ item }}{% endif %}"

@@ -1018,6 +1018,13 @@ events:
       原因写在留言页面上。给您的答复不受影响，您什么都不用做。
 
   # to who has the role in the department
+  work.messages-inherited:
+    subject: "本部门有群众留言需要接手"
+    body: |
+      有群众留言划转到了本部门，或者原来的审批人员已不能继续办理。答复期限不变。
+
+      请打开“群众留言”，查看并答复。
+
   message.waiting:
     subject: "有一条群众留言待答复（{{ number }}）"
     body: |
@@ -1096,6 +1103,13 @@ events:
       有部门对差评提出申诉，或者评价人对整改不满意。复核期限已经开始计算。
 
       请阅读双方的意见，并作出决定。待处理的评价都在“差评整改”页面。
+
+  rectification.to-take-over:
+    subject: "本部门有差评整改需要接手"
+    body: |
+      有差评整改任务划转到了本部门，或者原来的审批人员已不能继续处理。整改期限不变。
+
+      请打开“差评整改”，继续处理。
 
   rectification.to-continue:
     subject: "差评已退回，请继续处理{% if item %}：{{ item }}{% endif %}"

@@ -1018,6 +1018,13 @@ events:
       原因寫在留言頁面上。給您的答覆不受影響，您不用做任何事。
 
   # to who has the role in the department
+  work.messages-inherited:
+    subject: "本部門有留言需要接手"
+    body: |
+      有留言劃轉到了本部門，或者原來的審批人員已不能繼續辦理。答覆期限不變。
+
+      請打開留言列表，查看並答覆。
+
   message.waiting:
     subject: "有一則留言待答覆（{{ number }}）"
     body: |
@@ -1096,6 +1103,13 @@ events:
       有部門對差評提出申訴，或者評價人對整改不滿意。覆核期限已經開始計算。
 
       請閱讀雙方的意見，並作出決定。待處理的評價都在「差評整改」頁面。
+
+  rectification.to-take-over:
+    subject: "本部門有差評整改需要接手"
+    body: |
+      有差評整改任務劃轉到了本部門，或者原來的審批人員已不能繼續處理。整改期限不變。
+
+      請打開「差評整改」，繼續處理。
 
   rectification.to-continue:
     subject: "差評已退回，請繼續處理{% if item %}：{{ item }}{% endif %}"

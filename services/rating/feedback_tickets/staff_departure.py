@@ -15,6 +15,7 @@ from chassis.domain import staff_posts
 from chassis.domain.staff_posts import Post
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.regions import is_competent
+from services.rating.feedback_tickets import inherited_work, store
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.townships import find_township
 from services.rating.transaction import Transaction
@@ -35,7 +36,7 @@ _RELEASE = text(
     """
     UPDATE matters SET handler = NULL WHERE id IN (
         SELECT id FROM matters WHERE id = ANY (:ids) AND handler = :account FOR UPDATE SKIP LOCKED
-    )
+    ) RETURNING id
     """
 )
 
@@ -48,7 +49,8 @@ def release_tickets(tx: Transaction, account: str) -> None:
     assigned = tx.session.execute(_ASSIGNED, {"account": account}).all()
     ids = [row.id for row in assigned if not _keeps(tx, post, row)]
     if ids:
-        tx.session.execute(_RELEASE, {"ids": ids[:BATCH], "account": account})
+        released = tx.session.execute(_RELEASE, {"ids": ids[:BATCH], "account": account}).scalars().all()
+        inherited_work.notify_colleagues(tx, store.load_all(tx.session, released))
         # repeat this until no such ticket is left
         job_scheduler.at(tx.session, tx.now + staff_posts.RECHECK_DELAY, staff_posts.GIVE_BACK, account, {})
 

@@ -79,6 +79,7 @@ _IS_TO_REVIEW: Final = in_department("reviewer", item="NULL")
 _IS_OWN_WORK: Final = f"({in_department()} OR :includes_reviews AND {_IS_TO_REVIEW})"
 _OPEN = text(_open_of(_IS_OWN_WORK))
 _TO_REVIEW = text(_open_of(_IS_TO_REVIEW))
+_ALL_OPEN = text(f"SELECT {_LISTED} FROM matters WHERE closed_at IS NULL")  # noqa: S608
 _UNDER_REVIEW = text(
     f"SELECT {_LISTED} FROM matters WHERE kind = :kind AND closed_at IS NULL AND reviewer IS NOT NULL ORDER BY id"  # noqa: S608
 )
@@ -172,6 +173,10 @@ def list_to_review(session: Session, work: Work, after: tuple[date, str], limit:
     """List the open rectifications that this department reviews. Other departments carry them out, after bad
     ratings."""
     return _page(session, _TO_REVIEW, work, after, limit)
+
+
+def list_all_open(session: Session) -> list[Ticket]:
+    return [Ticket(*row) for row in session.execute(_ALL_OPEN)]
 
 
 def list_under_review(session: Session, kind: str) -> list[Ticket]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from onehall.contracts.successors import Successors
 from services.rating.feedback_tickets import commands as tickets
-from services.rating.feedback_tickets import store
+from services.rating.feedback_tickets import inherited_work, store
 from services.rating.feedback_tickets.domain import RECTIFICATION, Ticket
 from services.rating.rectifications import commands, domain
 from services.rating.transaction import Transaction
@@ -25,7 +25,9 @@ def reassign_reviews(tx: Transaction) -> None:
             ticket, successors, tx.settings.reviewing_department, tx.settings.second_reviewing_department
         )
         if reviewer:
-            store.save(tx.session, replace(ticket, reviewer=reviewer))
+            reassigned = replace(ticket, reviewer=reviewer)
+            store.save(tx.session, reassigned)
+            inherited_work.notify_new_reviewer(tx, reassigned)
         else:
             # the history says "sent back" for an appeal, too, because nobody has refused it
             commands.take(tx, ticket, "return", domain.BACK_FROM_REVIEW[ticket.status], reviewer=None)

@@ -11,6 +11,7 @@ from sqlalchemy import text
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import (
+    MessageWaiting,
     RaterAnswered,
     RaterAsked,
     RectificationAnswered,
@@ -97,6 +98,36 @@ def test_staff_whose_turn_it_is_get_a_link_to_the_bad_rating(
     (message,) = inbox(rater)
     assert (message["event"], message["page"], message["number"]) == (f"rectification.{task}", page, None)
     assert "None" not in message["subject"]["en"] + message["body"]["en"]
+
+
+@pytest.mark.parametrize(
+    ("waiting", "save", "kind", "page"),
+    [
+        (
+            MessageWaiting("n", "-", "parks", "511602"),
+            escalations.save_of_waiting_message,
+            "work.messages-inherited",
+            "/work/messages",
+        ),
+        (
+            RectificationWaiting("n", "to-take-over", "parks", "511602"),
+            escalations.save_of_waiting_rating,
+            "rectification.to-take-over",
+            "/work/rectifications",
+        ),
+    ],
+)
+def test_officers_get_a_link_to_the_work_that_they_inherit(notify_database, rater, inbox, waiting, save, kind, page):
+    with notify_database.transaction() as session:
+        session.execute(text("DELETE FROM escalations"))
+    handle(notify_database, waiting, save)
+
+    def staff_of(*workplace):
+        return [rater] if workplace == ("officer", "parks", "511602") else []
+
+    escalations.notify_due(notify_database, staff_of, Mornings(WEEKDAYS_EVERYWHERE, "Asia/Shanghai"))
+    (message,) = inbox(rater)
+    assert (message["event"], message["page"], message["number"]) == (kind, page, None)
 
 
 def test_overdue_rectification_names_its_place(notify_database, rater):
