@@ -12,6 +12,7 @@ from chassis.domain.for_whom import ITEM_RELATIONS
 from onehall.contracts.files import DEFAULT_TYPES, takes_pictures
 from onehall.contracts.questions import Document, Form
 from services.cases.catalogue.automatic_approval import Automatic
+from services.cases.catalogue.counted_questions import list_counting_rules
 from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import list_approval_inputs, names_in, schema_of_granted
@@ -209,7 +210,7 @@ class ServiceItem:
     @property
     def counts_once(self) -> bool:
         """Whether the item names answers that count only once (`services.cases.core.duplicate_claims`)."""
-        return "counts_once" in self.description
+        return bool(list_counting_rules(self.description))
 
     @cached_property
     def parts(self) -> list[Part]:

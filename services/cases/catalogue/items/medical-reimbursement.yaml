@@ -1,5 +1,5 @@
 code: medical-reimbursement
-version: 18
+version: 19
 online: true
 name: {zh-Hans: 医疗费用手工（零星）报销, zh-Hant: 醫療費用手工（零星）報銷, en: Refund of medical costs}
 summary:
@@ -269,6 +269,16 @@ form:
       type: string
       pattern: "^[0-9A-Z]{8,20}$"
       maxLength: 20
+    invoice_code:
+      x-title: {zh-Hans: 收费票据代码, zh-Hant: 收費票據代碼, en: Invoice code}
+      x-hint:
+        zh-Hans: 印在票据号码旁边。票据上没有的，可以不填
+        zh-Hant: 印在票據號碼旁邊。票據上沒有的，可以不填
+        en: It is printed near the invoice number. If your invoice has no code, leave this empty.
+      x-code-of: invoice_number
+      type: string
+      pattern: "^[0-9]{8,12}$"
+      maxLength: 12
     bank:
       x-title: {zh-Hans: 开户银行, zh-Hant: 開戶銀行, en: Name of the bank}
       type: string
@@ -291,7 +301,7 @@ layout:
   - title: {zh-Hans: 参保人, zh-Hant: 參保人, en: The insured person}
     fields: [insured_name, id_document, id_number, telephone, insurance]
   - title: {zh-Hans: 就医, zh-Hant: 就醫, en: The treatment}
-    fields: [treatment, hospital, treated_on, discharged_on, total_amount, invoice_number]
+    fields: [treatment, hospital, treated_on, discharged_on, total_amount, invoice_number, invoice_code]
   - title: {zh-Hans: 收款账户, zh-Hant: 收款帳戶, en: Bank account for the refund}
     fields: [bank, account_number]
 example:

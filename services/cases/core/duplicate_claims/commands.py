@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from chassis.db.database import Database, Session
 from services.cases.catalogue.cache import VERSIONS
+from services.cases.catalogue.counted_questions import list_counting_rules
 from services.cases.catalogue.district_selection import with_withdrawn
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.duplicate_claims import domain
@@ -58,7 +59,7 @@ def is_backfill_behind(tx: Transaction, code: str) -> bool:
 
 
 def _list_shared(item: ServiceItem) -> set[str]:
-    return {rule["shared_as"] for rule in item.description["counts_once"] if "shared_as" in rule}
+    return {rule["shared_as"] for rule in list_counting_rules(item.description) if "shared_as" in rule}
 
 
 def _make_rule(catalogue: Catalogue, ciphers: Ciphers, item: ServiceItem) -> Rule:

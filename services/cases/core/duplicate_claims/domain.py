@@ -10,9 +10,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from chassis.domain.question_kinds import REPLACED_BY
 from onehall.contracts.invoice_codes import find_code_question
 from onehall.contracts.questions import MAX_ROWS, cell_key, kind_of
+from services.cases.catalogue.counted_questions import list_counting_rules, list_replaced_questions
 from services.cases.rules.counted_answers import may_have_code, normalize_counted, read_invoice
 from services.cases.rules.invoice_identity import is_code_and_number
 
@@ -54,9 +54,9 @@ class Counted:
 
 def counted_in(item: Mapping[str, Any], form: Mapping[str, Any]) -> Iterator[Counted]:
     """Yield the answers in a form that count only once. `item` is the description of the service item."""
-    for each in item.get("counts_once", ()):
+    for each in list_counting_rules(item):
         what = _name_series(item, each)
-        for answers in (*_by_row(each["answers"], form), *_by_listed_number(item, each["answers"], form)):
+        for answers in (*_by_row(item, each["answers"], form), *_by_listed_number(item, each["answers"], form)):
             for text in _list_texts(item, answers, form):
                 yield Counted(tuple(answers), f"{what}\0{text}", _is_invoice(item, each))
 
@@ -93,14 +93,14 @@ def _find_code(item: Mapping[str, Any], key: str, form: Mapping[str, Any]) -> ob
 
 def list_invoice_series(item: Mapping[str, Any]) -> dict[str, int]:
     """Return how many answers make up an invoice, by the name under which the item counts it."""
-    rules = item.get("counts_once", ())
+    rules = list_counting_rules(item)
     return {_name_series(item, rule): len(rule["answers"]) for rule in rules if _is_invoice(item, rule)}
 
 
 def asks_part_of_invoice(item: Mapping[str, Any], filed: Mapping[str, Any]) -> bool:
     """Return whether the `filed` version asks only some of the questions that now make up one of the item's invoices.
     The same invoice then has another text."""
-    for rule in item.get("counts_once", ()):
+    for rule in list_counting_rules(item):
         asked = [_find_question(filed, name) is not None for name in rule["answers"]]
         if _is_invoice(item, rule) and any(asked) and not all(asked):
             return True
@@ -138,13 +138,16 @@ def _find_question(item: Mapping[str, Any], name: str) -> Mapping[str, Any] | No
     return field
 
 
-def _by_row(names: Sequence[str], form: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+def _by_row(item: Mapping[str, Any], names: Sequence[str], form: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
     """Yield the answers by their keys: once, or for each row if some names are columns (`invoices.number`)."""
     columns = {name: name.partition(".")[2] for name in names if "." in name}
     if not columns:
         yield {name: form.get(name) for name in names}
         return
     group = next(iter(columns)).partition(".")[0]
+    if _find_question(item, group) is None:
+        # this item asks for a text in place of the table, and the form is of another district or version
+        return
     # the form may be a draft, or of a version in which this was no group
     for row in form[group][:MAX_ROWS] if isinstance(form.get(group), list) else ():
         if isinstance(row, dict) and any(row.get(column) not in (None, "") for column in columns.values()):
@@ -159,8 +162,8 @@ def _by_listed_number(
     group, _, column = names[0].partition(".")
     if len(names) > 1 or not column:
         return
-    for name, field in item.get("form", {}).get("properties", {}).items():
-        if field.get(REPLACED_BY) == group and isinstance(form.get(name), str):
+    for name in list_replaced_questions(item, group):
+        if isinstance(form.get(name), str):
             for number in _split_numbers(form[name]):
                 yield {name: number}
 
@@ -197,4 +200,6 @@ def _field_of(item: Mapping[str, Any], key: str) -> Mapping[str, Any]:
 
 def rule_of(item: Mapping[str, Any]) -> str:
     """Return a short hash of the item's `counts_once`. It changes when the item names other answers."""
-    return hashlib.sha256(json.dumps([_TEXT_VERSION, item["counts_once"]], sort_keys=True).encode()).hexdigest()[:8]
+    return hashlib.sha256(json.dumps([_TEXT_VERSION, list_counting_rules(item)], sort_keys=True).encode()).hexdigest()[
+        :8
+    ]

@@ -102,6 +102,16 @@ def test_a_duplicate_invoice_is_flagged_whoever_files_it(city, invoice):
     assert list_warnings(city, third, warnings) == []
 
 
+def test_the_shipped_refund_tells_invoices_apart_by_their_codes(city):
+    number = f"00{secrets.randbelow(9 * 10**7) + 10**7}"
+    first = city.file(REFUND, invoice_number=number, invoice_code="51060126")
+    other = city.file(REFUND, invoice_number=number, invoice_code="51060226")
+    assert city.duplicates(other) == []
+    in_one_field = city.file(REFUND, invoice_number=f"51060126{number}")
+    assert city.duplicates(in_one_field) == [first]
+    assert city.duplicates(city.file(REFUND, invoice_number=number)) == [in_one_field, other, first]
+
+
 def list_warnings(city, number, confirmed):
     try:
         city.act(number, "approve", OFFICER, details={"confirmed": confirmed, "granted": {"amount": "1.00"}})

@@ -240,9 +240,31 @@ def test_a_year_in_a_text_of_invoice_numbers_is_no_invoice(city):
 def test_the_newer_medical_form_knows_the_invoices_of_older_cases(city):
     store_form_of_0_9(city, "medical", "medical-costs")
     first, _ = claim(city, "medical", invoice_numbers="80000001、80000002")
-    assert list_findings(city)["invoices-uncompared"] == "medical"
     city.confirm("medical", "medical-costs", asked=[*load_library()["medical-costs"].form.questions])
-    assert "invoices-uncompared" not in list_findings(city)
     city.refresh()
     backfill_hashes(city.database, city.catalogue, CIPHERS)
     assert claim(city, "medical", invoices=table("80000002"))[1] == [f"repeat:{first}"]
+
+
+def test_the_medical_form_without_a_table_compares_its_text_of_invoice_numbers(city):
+    def list_repeats(code, **invoices):
+        return [warning for warning in claim(city, code, **invoices)[1] if warning.startswith("repeat:")]
+
+    store_form_of_0_9(city, "medical", "medical-costs")
+    city.confirm("inpatient")
+    first, _ = claim(city, "medical", invoice_numbers="0094000001、51060126 0094000002，0094000003")
+    with city.database.transaction() as session:
+        # the release that this form is from has stored no hashes for it
+        session.execute(text("DELETE FROM counted_answers WHERE number = :number"), {"number": first})
+    city.refresh()
+    backfill_hashes(city.database, city.catalogue, CIPHERS)
+    assert list_repeats("medical", invoice_numbers="51060126 0094000001") == [f"repeat:{first}"]
+    assert list_repeats("medical", invoice_numbers="51060226 0094000002") == []
+    assert list_repeats("inpatient", invoices=table("0094000003")) == [f"repeat:{first}"]
+    assert "invoices-uncompared" not in list_findings(city)
+
+
+def test_the_doctor_names_a_medical_form_that_asks_for_no_invoice(city):
+    asked = [name for name in load_library()["medical-costs"].form.questions if name != "invoices"]
+    city.confirm("medical", "medical-costs", asked=asked)
+    assert list_findings(city)["invoices-uncompared"] == "medical"
