@@ -131,6 +131,7 @@ class CertificateList(BaseModel):
     items: list[Certificate]
     next: str | None
     to_fetch: list[ToFetch] = Field(description="only on the first page of the list")
+    has_more_to_fetch: bool = Field(default=False, description="older results may also be ready; see their cases")
 
 
 class Download(BaseModel):

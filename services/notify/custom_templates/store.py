@@ -60,7 +60,7 @@ _NEWEST = text(
 )
 _VERSIONS = text(
     "SELECT version, author, saved_at, published_at FROM message_texts"
-    " WHERE event = :event AND channel = :channel ORDER BY version DESC LIMIT 50"
+    " WHERE event = :event AND channel = :channel ORDER BY version DESC"
 )
 
 

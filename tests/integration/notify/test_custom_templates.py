@@ -279,3 +279,9 @@ def test_only_one_of_concurrent_saves_wins(desk):
     with ThreadPoolExecutor(4) as pool:
         saved = list(pool.map(save, range(4)))
     assert [version for version in saved if version] == [1]
+
+
+def test_the_first_of_many_versions_is_still_listed(desk):
+    saved = [desk.save(texts(body=f"Text {number}")) for number in range(51)]
+    listed = desk.do(commands.get_text, EVENT, "")["versions"]
+    assert [row["version"] for row in listed] == saved[::-1]

@@ -205,7 +205,12 @@ def list_certificates(
     )
     if outdated := list_outdated(tx, account):
         shown |= {"outdated": [[change["fact"] for change in found.facts] for found in outdated]}
-    return shown | {"to_fetch": _to_fetch(tx) if before is None else []}
+    uncollected = []
+    if before is None:
+        uncollected = store.list_to_fetch(tx.session, tx.actor.subject, MAX_HELD + 1)
+    if len(uncollected) > MAX_HELD:
+        shown |= {"has_more_to_fetch": True}
+    return shown | {"to_fetch": _to_fetch(tx, uncollected[:MAX_HELD])}
 
 
 def list_valid_certificates(tx: Transaction) -> list[HeldCertificate]:
@@ -234,8 +239,10 @@ def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[
     return view | {"renewable_from": period.opens_on.isoformat(), "may_renew": period.is_open(day)}
 
 
-def _to_fetch(tx: Transaction) -> list[dict[str, Any]]:
-    waiting = cases.load_cases(tx.session, store.list_to_fetch(tx.session, tx.actor.subject, MAX_HELD)).values()
+def _to_fetch(tx: Transaction, numbers: list[str]) -> list[dict[str, Any]]:
+    if not numbers:
+        return []
+    waiting = cases.load_cases(tx.session, numbers).values()
     newest = sorted(waiting, key=lambda case: case.number, reverse=True)
     named = list_named(tx, [case.number for case in newest])
     ready = []

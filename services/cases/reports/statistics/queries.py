@@ -26,7 +26,6 @@ from services.cases.rules.workflow import roles, states
 
 MONTHS_SHOWN: Final = 12
 MAX_MONTHS: Final = 120
-MAX_ITEMS: Final = 200
 OPERATOR: Final = "operator"
 
 
@@ -171,7 +170,7 @@ def _items(tx: Transaction, rows: list[Any], decisions: list[Any]) -> list[dict[
         | times_of(timed[code])
         for code, group in counted.items()
     ]
-    return sorted(items, key=lambda item: (-item["filed"], item["item"]))[:MAX_ITEMS]
+    return sorted(items, key=lambda item: (-item["filed"], item["item"]))
 
 
 def _group_by(rows: list[Any], column: str) -> dict[str, list[Any]]:

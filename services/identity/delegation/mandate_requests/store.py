@@ -31,7 +31,6 @@ from services.identity.delegation.mandate_requests.tables import mandate_request
 from services.identity.delegation.mandates.domain import OFFER_LIFETIME
 
 _ROW = [mandate_requests.c[field.name] for field in fields(MandateRequest)]
-_MAX_LISTED: Final = 50
 _MAX_INVITATIONS: Final = 20
 
 _FIRST = Prepared(
@@ -204,7 +203,8 @@ def holds(session: Session, subject: str, phone_index: bytes) -> bool:
 
 def list_of(session: Session, subject: str) -> list[NamedRequest]:
     """Return the requests to act for somebody that concern this person, the newest first. The person has made them, has
-    agreed to them, or owns the phone number to which they were made and has not answered yet."""
+    agreed to them, or owns the phone number to which they were made and has not answered yet. Rate
+    limits and `RETENTION` keep the list short."""
     row, agent, principal = mandate_requests.c, tables.accounts.c, tables.accounts.alias("principal")
     is_mine = or_(
         row.agent == subject,
@@ -217,7 +217,7 @@ def list_of(session: Session, subject: str) -> list[NamedRequest]:
         .outerjoin(principal, (principal.c.subject == row.principal) & (row.answer == AGREED))
     )
     found = found.where(is_mine, agent.closed_at.is_(None))
-    rows = session.execute(found.order_by(row.asked_at.desc(), row.id).limit(_MAX_LISTED))
+    rows = session.execute(found.order_by(row.asked_at.desc(), row.id))
     return [_named(each) for each in rows]
 
 

@@ -50,6 +50,20 @@ def test_what_happened_is_counted_by_month_item_and_channel(office):
     assert stats["now"]["open"] == stats["now"]["status"]["submitted"] == 3
 
 
+def test_every_service_of_a_large_department_has_its_row(office):
+    office.file()
+    office.publish()
+    office.count()
+    copies = text(
+        "INSERT INTO event_counts (department, month, region, item, channel, event, count)"
+        " SELECT department, month, region, item || copy, channel, event, count"
+        " FROM event_counts, generate_series(1, 200) AS copy WHERE department = :department"
+    )
+    office.session.execute(copies, {"department": office.name})
+    figures = office.figures()
+    assert len(figures["items"]) == figures["total"]["filed"] == 201
+
+
 def test_open_cases_are_counted_again_after_a_while_as_they_stand_then(office):
     decided = office.file()
     office.count_open()

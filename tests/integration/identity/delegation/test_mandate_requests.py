@@ -304,3 +304,12 @@ def test_requests_are_found_during_and_after_key_rotation(family):
         # other tests use this database with the previous key
         reencrypt(family.database, Keys(COOKIE_KEY, new_key).vault)
     assert on_first_page(family, family.parent) == asked[:1]
+
+
+def test_many_requests_of_ones_own_hide_no_other_request(family):
+    waiting = ask(family)
+    for _ in range(51):
+        family.now += timedelta(hours=4)
+        ask(family, new_phone(), by=family.parent)
+    assert [request["id"] for request in do(family, queries.list_asked, family.parent)["asked"]] == [waiting]
+    assert len(do(family, queries.list_made, family.parent)) == 51

@@ -109,6 +109,16 @@ def test_the_annex_and_the_text_of_other_are_printed_and_never_public(cases_data
     assert [word for word in ("水果", "绿化", "苗木") if word in public] == ["水果"]
 
 
+def test_the_list_of_results_to_collect_says_when_there_are_older_ones(cases_database, monkeypatch):
+    permit = Permit(cases_database, {"name": "居民身份证", "collection": "announced"})
+    permit.approve_anyway()
+    permit.act("announce_collection")
+    for limit, has_more in ((1, False), (0, True)):
+        monkeypatch.setattr(queries, "MAX_HELD", limit)
+        listed = permit.do(queries.list_certificates, None, None)
+        assert (len(listed["to_fetch"]), listed.get("has_more_to_fetch", False)) == (limit, has_more)
+
+
 def test_people_are_asked_to_come_when_the_office_says_so(cases_database):
     permit = Permit(cases_database, {"name": "居民身份证", "collection": "announced"})
     permit.approve_anyway()

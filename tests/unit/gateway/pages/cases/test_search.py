@@ -26,6 +26,7 @@ def answers(applicant="alice", **more):
 def test_what_is_found_is_shown_and_the_number_is_not():
     rpc, gateway = signed_in(answers(), **OFFICER)
     assert 'method="post" action="/work/person"' in gateway.get("/work/person").text
+    assert "at most 20 companies" in gateway.get("/work/person", headers={"Accept-Language": "en"}).text
     page = gateway.post("/work/person", data={"id_number": NUMBER}, headers=POSTED)
     assert page.status_code == 200
     assert page.headers["cache-control"] == "no-store"

@@ -58,6 +58,12 @@ def test_a_licence_names_its_deadline_until_its_renewal_is_pending(state, words,
         assert ("wait for the decision on its renewal" in page) == ("is_deemed_renewed" in state)
 
 
+@pytest.mark.parametrize("has_more", [True, False])
+def test_the_page_says_where_older_results_to_collect_are(has_more: bool) -> None:
+    _, gateway = signed_in(certificates(has_more_to_fetch=has_more))
+    assert ("Find older results in My applications" in gateway.get("/certificates", headers=EN).text) == has_more
+
+
 def test_result_waiting_at_a_hall_shows_the_halls_contact_details() -> None:
     waiting = {"case": "202611240000000017", "name": NAME, "item_name": NAME, "place": PLACE}
     _, gateway = signed_in(certificates(to_fetch=[waiting]))
