@@ -551,6 +551,7 @@ routes:
 
 # A browser asks for these when the page that answered a post is loaded again. They look at nothing.
 leads-back:
+  - GET /operator/clients/{client_id}/move
   - GET /cases/{number}/actions
   - GET /cases/{number}/confirmations
   - GET /cases/{number}/declarations

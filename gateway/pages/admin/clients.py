@@ -104,6 +104,12 @@ async def change_client(page: ThisPage, client_id: ClientId) -> Response:
     return RedirectResponse(f"{here}?done=1", 303)
 
 
+@router.get(CLIENTS + "/{client_id}/move")
+async def return_to_client(client_id: ClientId) -> Response:
+    """Without this route, the URL of a refused move would be read as an unknown `change`."""
+    return RedirectResponse(f"{CLIENTS}/{client_id}", 303)
+
+
 @router.post(CLIENTS + "/{client_id}/move")
 async def move_client(page: ThisPage, client_id: ClientId) -> Response:
     here, posted = f"{CLIENTS}/{client_id}", await page.form()

@@ -28,7 +28,8 @@ def rpc():
     [
         ("GET", "encounters", "list_encounters", (SHOWN,), 200),
         ("POST", "encounters/3/rating", "rate_encounter", (SHOWN, 3, PAYLOAD | {"is_anonymous": False}), 201),
-        ("PUT", "encounters/3/rating", "change_rating", (SHOWN, 3, PAYLOAD), 200),
+        # what a change leaves out is not sent, because an anonymous rating keeps it
+        ("PUT", "encounters/3/rating", "change_rating", (SHOWN, 3, {"score": 4, "reasons": ["quick"]}), 200),
     ],
 )
 def test_rating_service_gets_the_case_as_cases_returns_it(rpc, method, path, called, arguments, status):
