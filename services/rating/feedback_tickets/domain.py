@@ -36,6 +36,8 @@ ASKER: Final = "asker"
 """The role of the person who has given the rating or written the message."""
 PLATFORM: Final = "platform"
 
+UNANSWERED: Final = "open"
+"""The status in which a message waits for the answer of its department."""
 ASKED: Final = "asked"
 """The status in which the department says that everything is settled, and the person is asked whether they are
 satisfied."""

@@ -20,8 +20,7 @@ from onehall.contracts.events import MessageWaiting, RectificationWaiting
 from onehall.contracts.events.rectifications import TO_REVIEW, TO_TAKE_OVER
 from onehall.contracts.successors import Successors
 from services.rating.feedback_tickets import store
-from services.rating.feedback_tickets.domain import ASKED, MESSAGE, Ticket
-from services.rating.messages.domain import OPEN
+from services.rating.feedback_tickets.domain import ASKED, MESSAGE, UNANSWERED, Ticket
 from services.rating.townships import find_township
 from services.rating.transaction import Transaction
 
@@ -94,7 +93,7 @@ def _find_turn(ticket: Ticket, successors: Successors) -> _Turn | None:
     if not department or ticket.status == ASKED:
         return None
     if ticket.kind == MESSAGE:
-        if ticket.status != OPEN:
+        if ticket.status != UNANSWERED:
             return None
         return _Turn(_TO_ANSWER, find_township(ticket.region, ticket.township) or ticket.region or "-", department)
     if ticket.reviewer is None:

@@ -19,6 +19,7 @@ from services.rating.feedback_tickets.domain import (
     DEPARTMENT,
     MAX_TEXT,
     OVERDUE,
+    UNANSWERED,
     Step,
     Ticket,
     allowed,
@@ -30,7 +31,7 @@ from services.rating.feedback_tickets.domain import (
 KINDS: Final = ("question", "help", "complaint", "report", "suggestion", "praise")
 """The kinds of messages to departments. In Chinese, in the same order: 咨询, 求助, 投诉, 举报, 建议, 表扬."""
 
-OPEN, MERGED, ANSWERED, CLOSED = "open", "merged", "answered", "closed"
+OPEN, MERGED, ANSWERED, CLOSED = UNANSWERED, "merged", "answered", "closed"
 """The statuses of a message. A merged message waits for the answer to another one about the same thing."""
 
 SOLVED, UNSOLVED, SILENCE, REFERRED, WITHDRAWN = "solved", "unsolved", "silence", "referred", "withdrawn"
