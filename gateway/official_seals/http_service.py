@@ -70,7 +70,7 @@ class HttpSealService:
         except httpx2.HTTPError as error:
             raise NoAnswer(type(error).__name__) from error
         if response.status_code == httpx2.codes.UNPROCESSABLE_CONTENT:
-            raise Refused(_member(bytes(body), "reason"))
+            raise Refused(_read_reason(bytes(body)))
         return response.status_code, response.headers.get("content-type", "").partition(";")[0], bytes(body)
 
 
@@ -85,6 +85,14 @@ def connect(url: str, secret: str) -> HttpSealService:
     return HttpSealService(
         httpx2.AsyncClient(base_url=url, headers=headers, timeout=timeout, transport=transport, follow_redirects=False)
     )
+
+
+def _read_reason(body: bytes) -> str:
+    try:
+        return _member(body, "reason")
+    except NoAnswer:
+        # the status alone says that the service refuses
+        return ""
 
 
 def _member(body: bytes, name: str) -> str:

@@ -56,6 +56,10 @@ class Refused(Exception):
     """The service does not seal or withdraw this. The argument is its reason, which officers and operators read. So it
     must not name a person."""
 
+    def __str__(self) -> str:
+        # without a reason, the refusal would be saved as a seal that is still awaited
+        return super().__str__().strip() or "no-reason"
+
 
 class NoAnswer(Exception):
     """The service gave no usable response, but may do so later. The argument is a word for the log, such as
