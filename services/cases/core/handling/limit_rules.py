@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Final
 
-from chassis.domain.working_days import WORKING, day_of
+from chassis.domain.working_days import Calendar, add_days, count_days, day_of
 from onehall.contracts.events import CaseCorrected, CaseReopened
 from services.cases.core import store
 from services.cases.core.information_requests import find_current_item, may_be_information_request
@@ -42,9 +42,16 @@ def count_from_receipt(tx: Transaction, change: Change) -> Change:
 
     A guess is enough, because the receipt is never later than the acceptance.
     """
-    if not (find_current_item(tx, change.case).is_information_request or may_be_information_request(tx, change.case)):
+    if not _has_reply_limit(tx, change.case):
         return change
     return _count_from(tx, change, _load_receipt_day(tx, change.case))
+
+
+def count_from_reopening(tx: Transaction, change: Change) -> Change:
+    """Return a reopening that gives a request for government information no longer than a new one has."""
+    if change.case.status != states.ACCEPTED or not _has_reply_limit(tx, change.case):
+        return change
+    return _count_from(tx, change, day_of(tx.now))
 
 
 def count_from_correction(tx: Transaction, change: Change) -> Change:
@@ -60,6 +67,10 @@ def count_from_correction(tx: Transaction, change: Change) -> Change:
     return _count_from(tx, change, day_of(tx.now))
 
 
+def _has_reply_limit(tx: Transaction, case: Case) -> bool:
+    return find_current_item(tx, case).is_information_request or may_be_information_request(tx, case)
+
+
 def _load_receipt_day(tx: Transaction, case: Case) -> date:
     received_at = case.submitted_at
     if case.asked_at or case.reopened_at:
@@ -71,8 +82,9 @@ def _load_receipt_day(tx: Transaction, case: Case) -> date:
 
 def _count_from(tx: Transaction, change: Change, received_on: date) -> Change:
     case = change.case
-    procedure = _cap_at_reply_days(tx.item(case.item, case.item_version).procedure)
-    clock = deadlines.count_from(case, received_on, day_of(tx.now), procedure, tx.calendars.of(case.region))
+    calendar = tx.calendars.of(case.region)
+    procedure = _cap_at_reply_days(tx.item(case.item, case.item_version).procedure, calendar, received_on)
+    clock = deadlines.count_from(case, received_on, day_of(tx.now), procedure, calendar)
     clock["due_stage"] = 0
     if case.clock_from is None:
         # the case waits for its applicant
@@ -80,9 +92,11 @@ def _count_from(tx: Transaction, change: Change, received_on: date) -> Change:
     return replace(change, case=replace(case, **clock))
 
 
-def _cap_at_reply_days(procedure: Procedure) -> Procedure:
-    """Some guides include the extension in their limit."""
-    if procedure.unit != WORKING or (procedure.statutory_days or 0) <= _REPLY_DAYS:
+def _cap_at_reply_days(procedure: Procedure, calendar: Calendar, received_on: date) -> Procedure:
+    """Some guides include the extension in their limit, or state a month of calendar days."""
+    last_day = add_days(calendar, received_on, _REPLY_DAYS)
+    max_days = count_days(calendar, received_on, last_day, procedure.unit)
+    if (procedure.statutory_days or 0) <= max_days:
         return procedure
-    promised_days = procedure.promised_days and min(procedure.promised_days, _REPLY_DAYS)
-    return replace(procedure, promised_days=promised_days, statutory_days=_REPLY_DAYS)
+    promised_days = procedure.promised_days and min(procedure.promised_days, max_days)
+    return replace(procedure, promised_days=promised_days, statutory_days=max_days)

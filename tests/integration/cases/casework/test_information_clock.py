@@ -16,6 +16,7 @@ ITEMS = [
     service("stated", name="资料索取", information_request=True, **TERMS),
     service("denied", name="企业信息公开", information_request=False, **TERMS),
     service("long", name="依申请公开政府信息", promised_days=30, statutory_days=40),
+    service("month", name="申请环保信息公开", promised_days=30, statutory_days=30, day_unit="calendar"),
     service("dog", name="养犬登记", **TERMS),
 ]
 
@@ -39,7 +40,9 @@ def desk(cases_database):
     return Desk(cases_database, ITEMS)
 
 
-@pytest.mark.parametrize(("item", "last"), [("named", 20), ("stated", 20), ("long", 20), ("denied", 24), ("dog", 24)])
+@pytest.mark.parametrize(
+    ("item", "last"), [("named", 20), ("stated", 20), ("long", 20), ("month", 20), ("denied", 24), ("dog", 24)]
+)
 def test_a_later_acceptance_does_not_move_the_last_day(desk, item, last):
     assert desk.act_on_day(4, desk.apply(item), "accept") == str(day(last))
 
@@ -57,6 +60,13 @@ def test_a_correction_after_the_acceptance_gives_more_time_only_if_the_service_s
     desk.act_on_day(1, number, "accept")
     desk.act_on_day(5, number, "request_correction")
     assert desk.act_on_day(8, number, "correct", desk.citizen) == str(day(last))
+
+
+def test_a_reopened_request_gets_no_more_than_twenty_days_either(desk):
+    number = desk.apply("long")
+    desk.act_on_day(1, number, "accept")
+    desk.act(number, "refuse", withholding="not-existing")
+    assert desk.act_on_day(1, number, "reopen") == str(day(21))
 
 
 def test_a_corrected_service_reaches_the_cases_that_wait_for_their_acceptance(desk):
