@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from dataclasses import dataclass
+from itertools import accumulate
 from typing import Final
 
 _CODE_LENGTHS: Final = (8, 10, 12)
@@ -49,24 +50,29 @@ def split_code(answer: str) -> list[Invoice]:
     if _LETTER.search(_LATIN_LABEL.sub("", _fold(answer))):
         # letters are part of the number, and the readings would lose them
         return []
-    groups = _list_digit_groups(answer)
-    digits = "".join(groups)
-    gaps = set()
-    for count in range(1, len(groups)):
-        gaps.add(len("".join(groups[:count])))
-    parts = []
-    for length in _CODE_LENGTHS:
-        rest = len(digits) - length
-        if rest in _NUMBER_LENGTHS or (length in gaps and rest >= _MIN_NUMBER_LENGTH):
-            parts.append((digits[:length], digits[length:]))
-        if rest in _NUMBER_LENGTHS and rest in gaps:
-            parts.append((digits[rest:], digits[:rest]))
     readings = []
-    for code, number in parts:
+    for code, number in _list_cuts(_list_digit_groups(answer)):
         invoice = Invoice(number.lstrip("0"), read_code(code))
         if invoice.number and invoice.code:
             readings.append(invoice)
     return readings
+
+
+def _list_cuts(groups: list[str]) -> list[tuple[str, str]]:
+    """Return each way to cut the digits into a code and a number."""
+    digits = "".join(groups)
+    gaps = set(accumulate(map(len, groups[:-1])))
+    cuts = []
+    for code_length in _CODE_LENGTHS:
+        number_length = len(digits) - code_length
+        is_whole_number = number_length in _NUMBER_LENGTHS
+        # people leave out leading zeros, so a gap may also be followed by a shorter number
+        if is_whole_number or (code_length in gaps and number_length >= _MIN_NUMBER_LENGTH):
+            cuts.append((digits[:code_length], digits[code_length:]))
+        # the number may come first
+        if is_whole_number and number_length in gaps:
+            cuts.append((digits[number_length:], digits[:number_length]))
+    return cuts
 
 
 def is_code_and_number(first: str, second: str) -> bool:
