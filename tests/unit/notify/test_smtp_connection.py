@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from services.notify.channels.base import Deferred, Message, Unavailable, Unreachable
+from services.notify.channels.base import Deferred, Message, Unanswered, Unavailable, Unreachable
 from services.notify.channels.mail import Mail, MailSettings, deliver
 from services.notify.channels.smtp_connection import SmtpConnection
 from services.notify.rendering import Text
@@ -30,6 +30,7 @@ class Server:
         self.is_careless = False
         self.is_busy = False
         self.hangs_up = False
+        self.reply_to_mail = "250 OK"
         self.arrived: list[bytes] = []
         self.mails: list[tuple[list[str], bytes]] = []
 
@@ -75,7 +76,7 @@ class Server:
 
     async def handle_DATA(self, server: Any, session: Any, envelope: Any) -> str:  # noqa: N802
         self.mails.append((list(envelope.rcpt_tos), envelope.original_content))
-        return "250 OK"
+        return self.reply_to_mail
 
 
 @pytest.fixture
@@ -189,6 +190,16 @@ def test_client_reconnects_if_the_server_hangs_up_after_a_refusal(server: Server
 
     asyncio.run(send())
     assert [recipients for recipients, _ in server.mails] == [["li@example.org"]]
+
+
+@pytest.mark.parametrize("reply", ["queued", "252 maybe"])
+def test_an_unclear_reply_to_the_whole_mail_leaves_open_whether_it_was_sent(
+    server: Server, line: SmtpConnection, reply: str
+) -> None:
+    server.reply_to_mail = reply
+    with pytest.raises(Unanswered):
+        deliver(line, SENDER, "wang@example.org", MAIL)
+    assert len(server.mails) == 1
 
 
 def test_address_cannot_inject_an_smtp_command(server: Server, line: SmtpConnection) -> None:

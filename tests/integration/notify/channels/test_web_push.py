@@ -25,6 +25,7 @@ from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences import commands as preferences
 from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.provider_failover import MAX_INTERRUPTED
+from services.notify.sender.retry_policy import MAX_UNANSWERED
 from services.notify.ticket_notices import notify_of_ticket
 from tests.support.factories.tickets import ticket_changed
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
@@ -159,6 +160,18 @@ def test_retry_after_is_honoured_and_503_is_retried(post):
     rows = [row for row in _rows(post) if row.channel == "push"]
     waits = {row.last_error: (row.next_attempt_at - datetime.now(UTC)).total_seconds() for row in rows}
     assert waits == pytest.approx({"deferred 429": 600, "deferred 503": 5}, abs=4)
+
+
+@pytest.mark.parametrize("status", [500, 504])
+def test_a_notice_that_may_have_been_shown_is_not_repeated_without_end(post, status):
+    post.give("wang", "slow")
+    post.service.answers = {"slow": StubResponse(status)}
+    post.notify("wang")
+    for _ in range(MAX_UNANSWERED + 2):
+        post.send_due()
+        post.make_due()
+    assert len(post.service.requests) == MAX_UNANSWERED
+    assert post.pushes()[0][0] == "failed"
 
 
 def test_excessive_retry_after_fails_the_delivery(post):
