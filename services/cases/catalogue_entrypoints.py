@@ -22,6 +22,7 @@ from services.cases.city import store as city_store
 from services.cases.city.cross_region import issuing_authority
 from services.cases.city.cross_region.contacts import contacts_of
 from services.cases.core.base import CasesBase
+from services.cases.core.information_requests import with_reply_title
 from services.cases.documents.applicant_identity import requirement
 from services.cases.documents.confirmations.record import describe_for_clients
 from services.cases.documents.declarations import domain as declaration_rules
@@ -155,6 +156,7 @@ class CatalogueEntrypoints(CasesBase):
     def _item_view(self, catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
         described = with_blank_forms(joint_documents.shown(catalogue, item), catalogue.blank_forms)
         described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
+        described = with_reply_title(item, described)
         if item.is_online and (list_rules(item.description) or list_linked(catalogue, item)):
             with self.transaction() as tx:
                 described = described | {"spared": list_spared(tx, item)}

@@ -6,15 +6,16 @@ the first of the `_RULES` that fits does.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final, cast
 
-from chassis.domain.case_outcome import GRANTED
+from chassis.domain.case_outcome import GRANTED, CaseOutcome
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView, HistoryEntry
 from chassis.domain.responses.result_paper import COLLECTED, POSTED, READY, PaperState
 from chassis.domain.responses.tasks import QUESTION, STEP
+from chassis.domain.withholding import find_withholding
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
 from gateway.pages.cases.paper_text import describe_paper
@@ -75,12 +76,23 @@ _RULES: Final[tuple[_Rule, ...]] = (
 
 def _state_of(file: CaseFile) -> str:
     case = file["case"]
+    if case.get("outcome") == CaseOutcome.REFUSED and _is_refused_by_reply(file["history"]):
+        return "not-provided"
     if (outcome := case.get("outcome")) and outcome not in GRANTED:
         return outcome.replace("_", "-")
     events = [entry["event"] for entry in file["history"] if entry["event"] in _DECISIVE_EVENTS]
     paper = file.get("result_paper")
     situation = _Situation(case, events[-1] if events else "", paper["state"] if paper else None)
     return next(name for name, fits in _RULES if fits(situation))
+
+
+def _is_refused_by_reply(history: Sequence[HistoryEntry]) -> bool:
+    """A request for government information is answered, also if the information is not provided."""
+    for entry in reversed(history):
+        if entry["event"] == "case.refused":
+            details = entry.get("details") or {}
+            return find_withholding(details.get("remedy")) is not None
+    return False
 
 
 def handover_of(file: CaseFile, translate: Catalogue) -> str | None:

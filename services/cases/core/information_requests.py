@@ -1,14 +1,15 @@
 """Recognises requests for government information. Unless the item says whether it takes them, this is a guess, which
-only makes pages ask, and counts the time limit from an earlier day."""
+only changes what pages say and ask, and counts the time limit from an earlier day."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final
+from typing import Any, Final
 
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.family_proposals import is_named_as_information_request
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_titles import INFORMATION_REPLY_TITLE
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
@@ -21,6 +22,13 @@ def may_be_information_request(tx: Transaction, case: Case) -> bool:
 
 def may_take_information_requests(item: ServiceItem) -> bool:
     return _can_end_with_reply(item) and _seems_to_ask(item)
+
+
+def with_reply_title(item: ServiceItem, described: dict[str, Any]) -> dict[str, Any]:
+    """Return the description for a service's page, which promises the reply that takes the place of the result."""
+    if not item.is_online or "result" not in described or not may_take_information_requests(item):
+        return described
+    return described | {"result": described["result"] | {"name": INFORMATION_REPLY_TITLE}}
 
 
 def find_current_item(tx: Transaction, case: Case) -> ServiceItem:

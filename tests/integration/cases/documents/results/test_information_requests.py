@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from chassis.domain.remedies import describe_remedy
+from gateway.pages.cases.status_text import for_applicant
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.casework.progress.queries import list_standing
@@ -192,3 +193,15 @@ def test_an_earlier_reply_is_not_described_as_a_payment(office):
     page = office.open(second).text
     assert f'id="earlier-{first}"' in page
     assert translate("earlier-cases.no-amount") not in page
+
+
+@pytest.mark.parametrize(("item", "title"), [("imported", TITLE), ("confirmed", TITLE), ("dog", "准予办理决定书")])
+def test_the_service_promises_the_document_that_ends_it(office, item, title):
+    assert office.call("get_item", item)["result"]["name"]["zh-Hans"] == title
+
+
+@pytest.mark.parametrize(("ground", "sentence"), [("not-existing", "已答复"), ("not-applicable", "没有批准这次申请")])
+def test_the_applicant_reads_that_a_request_was_answered_without_the_information(office, ground, sentence):
+    number = office.apply("imported")
+    assert refuse(office, number, {"withholding.refused": ground}).status_code == 303
+    assert sentence in for_applicant(office.call("get_case_file", number), translate)
