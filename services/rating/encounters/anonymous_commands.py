@@ -35,7 +35,7 @@ def rate_anonymously(
     """Save an anonymous rating of a service encounter. There can be only one. Return it with the code by which its
     author finds the department's answer."""
     case = encounter.case
-    if _is_rated(tx, encounter):
+    if is_rated(tx, encounter):
         raise CaseAlreadyRated(case.number)
     month = tx.today.replace(day=1)
     rating = AnonymousRating(
@@ -76,7 +76,7 @@ def change_anonymous(tx: Transaction, encounter: Encounter, given: Mapping[str, 
     known = pending_anonymous_ratings.lock_of_rater(tx, encounter.rating, rater)
     if known is None:
         number = encounter.case.number
-        raise RatingStands(number) if _is_rated(tx, encounter) else NotFound("rating", number)
+        raise RatingStands(number) if is_rated(tx, encounter) else NotFound("rating", number)
     content = require_content(given, encounter.contact, is_anonymous=True)
     kept, sent = pictures.of_change(tx, known.rating.id, given.get("pictures"))
     changed = replace(known.rating, said=_keep_omitted(known.rating.said, content, given, encounter.contact))
@@ -101,6 +101,6 @@ def _keep_omitted(
     return content
 
 
-def _is_rated(tx: Transaction, encounter: Encounter) -> bool:
+def is_rated(tx: Transaction, encounter: Encounter) -> bool:
     """Return whether a service encounter was rated, anonymously or under a name."""
     return pending_anonymous_ratings.is_rated(tx, encounter.rating) or store.is_rated(tx.session, encounter)

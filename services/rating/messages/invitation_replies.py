@@ -11,7 +11,7 @@ from sqlalchemy import text
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.events import MessageReceived
 from services.rating.encounters import domain as encounters
-from services.rating.encounters import store as encounter_store
+from services.rating.encounters.anonymous_commands import is_rated
 from services.rating.feedback_tickets.domain import MESSAGE
 from services.rating.messages.events import emit
 from services.rating.messages.submission import save_message
@@ -28,7 +28,8 @@ def write_reply(tx: Transaction, shown: Mapping[str, Any], writer: str, words: s
     code. A reply that the provider posts again has the same `key`."""
     if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
         raise NotPermitted("write_reply")
-    if encounter_store.is_rated(tx.session, encounters.require_encounter(shown, None)):
+    # a message names the case, so "I have rated already" would give an anonymous rating its author
+    if is_rated(tx, encounters.require_encounter(shown, None)):
         return
     saved = save_message(tx, writer, {"kind": _KIND, "text": words}, None, shown, key)
     if saved.new_ticket is None:

@@ -16,6 +16,7 @@ from services.notify.rating_invitation_lookup import answer_reply, find_invitati
 from services.rating.messages.invitation_replies import write_reply
 from services.rating.messages.queries import get_message
 from tests.support.rating.encounters import MORNING, Case
+from tests.support.rating.nightly_jobs import NIGHT, pass_night
 from tests.support.rating.transactions import rating_transaction
 
 API_CLIENT = Actor("onehall", "onehall", scopes=("contacts",))
@@ -129,3 +130,16 @@ def test_an_unclear_reply_is_a_message_to_the_department_until_the_case_is_rated
         confirmations = sum(session.execute(confirmed, {"id": message}).scalar_one() for message in ids)
     assert (len(read), confirmations) == (2, 1)
     assert "3天了还没有消息" in str(read)
+
+
+@pytest.mark.parametrize("is_detached", [False, True])
+def test_the_reply_of_an_anonymous_rater_does_not_show_the_department_who_has_rated(rating_database, is_detached):
+    case = Case(rating_database, department=f"department-{uuid.uuid4()}")
+    case.rate(None, 1, is_anonymous=True, comment="态度太差")
+    if is_detached:
+        pass_night(rating_database, MORNING + NIGHT)
+    with rating_database.transaction() as session:
+        tx = rating_transaction(session, API_CLIENT, MORNING + NIGHT)
+        write_reply(tx, case.shown(is_by_code=True), case.citizen.subject, "我已经评价过了，态度太差", "key")
+        about = text("SELECT count(*) FROM matters WHERE number = :number")
+        assert session.execute(about, {"number": case.number}).scalar_one() == 0
