@@ -67,15 +67,23 @@ class Suppression:
             return Share(round(part / whole, digits))
         shown_part, shown_rest = self.shown(part) or 0, self.shown(rest) or 0
         is_majority = shown_part >= shown_rest
-        if few := min(shown_part, shown_rest):
-            low, high = self._find_limits(few, whole)
-            return _round_range(1 - high, 1 - low, digits) if is_majority else _round_range(low, high, digits)
-        hidden, lowest, scale = self.smallest - 1, self._lowest(whole), 10**digits
-        if 2 * hidden >= lowest:
-            return None
+        minority = min(shown_part, shown_rest)
+        if not minority:
+            return self._bound_share(whole, digits, is_majority=is_majority)
+        low, high = self._find_limits(minority, whole)
         if is_majority:
-            return Share((lowest - hidden) * scale // lowest / scale, AT_LEAST)
-        return Share(-(-hidden * scale // lowest) / scale, AT_MOST)
+            low, high = 1 - high, 1 - low
+        return _round_range(low, high, digits)
+
+    def _bound_share(self, whole: int, digits: int, *, is_majority: bool) -> Share | None:
+        """Return the limit of a share whose smaller count is hidden, or None if that may be half of the `whole`."""
+        largest_hidden, lowest_whole = self.smallest - 1, self._lowest(whole)
+        if 2 * largest_hidden >= lowest_whole:
+            return None
+        highest_minority, scale = Fraction(largest_hidden, lowest_whole), 10**digits
+        if is_majority:
+            return Share(floor((1 - highest_minority) * scale) / scale, AT_LEAST)
+        return Share(ceil(highest_minority * scale) / scale, AT_MOST)
 
     def _find_limits(self, part: int, whole: int) -> tuple[Fraction, Fraction]:
         """Return the lowest and the highest share that two rounded counts allow, at least `smallest` ratings apart."""
