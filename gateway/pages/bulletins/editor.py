@@ -61,6 +61,8 @@ async def _empty_page(page: Page, bulletin: str) -> Response:
     # this RPC also checks the permission: nobody should fill in a form that they may not send
     found = await page.call_as_oneself(notify.list_department_bulletins, None, 1)
     empty = form.empty()
+    if hall := city.current().hall(page.signed_in.actor.hall):
+        empty["region"] = hall.get("region") or ""
     return _form_page(
         page, bulletin, 0, MergeResult(empty), found["sites"], ItemPicker(), checksums=checksums_of(empty)
     )
@@ -259,6 +261,8 @@ def _form_page(
         regions.append(merged.typed["region"])
     values |= {"picker": picker, "items": items, "chosen": chosen}
     values["regions"] = {code: _name_region(page, code) for code in regions}
+    # officers at a hall write only for its region
+    values["needs_region"] = page.signed_in.actor.hall is not None
     return page.render("bulletins/bulletin_form.html", status, kinds=CHOSEN_KINDS, sites=sites, **values)
 
 

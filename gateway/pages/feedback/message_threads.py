@@ -53,7 +53,8 @@ async def list_work(
     chosen = shown if shown in SHOWN else SHOWN[0]
     # load the list without texts: reading a text is recorded, and the writer is notified
     found = await page.call(rating.list_message_work, chosen, cursor, PAGE_SIZE, page.signed_in.name)
-    return page.render("feedback/work_messages.html", found=found, shown=chosen, filters=SHOWN)
+    just_passed = "passed" in page.request.query_params
+    return page.render("feedback/work_messages.html", found=found, shown=chosen, filters=SHOWN, just_passed=just_passed)
 
 
 @own.get("/{message:code}")
@@ -180,7 +181,7 @@ async def _act(page: Page, message_id: str, back: str) -> Response:
         errors = {"note": page.translate("message.too-many", minutes=minutes)}
         return await _show(page, message_id, 429, errors, posted, pictures)
     # this department may no longer read a message that it has forwarded
-    return RedirectResponse("/work/messages" if action == "hand_on" else back, 303)
+    return RedirectResponse("/work/messages?passed=1" if action == "hand_on" else back, 303)
 
 
 async def _confirm_withdrawal(page: Page, message_id: str, posted: FormData) -> Response:

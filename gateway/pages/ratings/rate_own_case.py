@@ -150,6 +150,7 @@ def _form(
     if is_second and not _can_replace(encounter, typed):
         return unsaved_page(page, "rating.used", typed, back)
     is_of_anonymous = encounter["is_rated"] and not encounter["rating"]
+    earlier = encounter["rating"] or {}
     hidden = {}
     if encounter["is_rated"]:
         hidden["change"] = "1"
@@ -167,7 +168,8 @@ def _form(
         back=back,
         hidden=hidden,
         may_be_anonymous=not encounter["is_rated"],
-        answer_by=(encounter["rating"] or {}).get("answer_by"),
+        answer_by=earlier.get("answer_by"),
+        may_have_pictures=is_of_anonymous or bool(earlier.get("pictures")),
         is_second=is_second,
         is_of_anonymous=is_of_anonymous,
     )

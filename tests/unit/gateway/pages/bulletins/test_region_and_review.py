@@ -62,3 +62,21 @@ def test_the_reason_for_a_return_is_asked_for_kept_and_shown():
     assert "Which Monday?</textarea>" in refused.text
     rpc.answers["notify.get_department_bulletin"] = BULLETIN | {"status": "draft", "return_reason": "<b>Which?"}
     assert "&lt;b&gt;Which?" in gateway.get(HERE).text
+
+
+@pytest.mark.parametrize(("publish_at", "can_return"), [(None, False), (AT, True)])
+def test_an_approved_bulletin_can_be_returned_only_while_it_waits_for_its_time(publish_at, can_return):
+    approved = BULLETIN | {"status": "approved", "actions": ["return"], "publish_at": publish_at}
+    _, gateway = signed_in({"notify.get_department_bulletin": approved}, **OF_PARKS)
+    page = gateway.get(f"{HERE}?lang=en").text
+    assert ('value="return"' in page) == can_return
+    assert ("We are publishing this now" in page) != can_return
+
+
+@pytest.mark.parametrize("hall", [None, "civic-centre"])
+def test_the_form_begins_with_the_region_of_the_officers_hall(hall):
+    listed = {"items": [], "next": None, "sites": []}
+    _, gateway = signed_in({"notify.list_department_bulletins": listed}, hall=hall, **OF_PARKS)
+    form = gateway.get("/department/bulletins/new?lang=en").text
+    assert ('value="511602" selected' in form) == bool(hall)
+    assert ("All regions" in form) != bool(hall)

@@ -109,3 +109,20 @@ def test_a_refused_correction_says_what_to_look_for(pointer, value, advice):
     _, gateway = signed_in({"rating.get_message": thread, "rating.act_on_message": refused}, **OF_PARKS)
     page = gateway.post(f"/work/messages/{ID}", data={"action": "correct", "note": "Call us."}, headers=ENGLISH)
     assert advice in page.text
+
+
+@pytest.mark.parametrize(("outcome", "may_be_published"), [("solved", True), ("withdrawn", False), ("referred", False)])
+def test_a_message_without_an_answer_promises_no_publication(outcome, may_be_published):
+    thread = THREAD | {"status": "closed", "outcome": outcome, "publication": "wished", "actions": ["keep_private"]}
+    _, gateway = signed_in({"rating.get_message": thread})
+    page = gateway.get(f"/messages/{ID}", headers=ENGLISH).text
+    assert ("Others can read it after" in page) == may_be_published
+    assert ('value="keep_private"' in page) == may_be_published
+
+
+def test_passing_a_message_on_is_confirmed():
+    listed = {"items": [], "next": None, "closed": {}}
+    _, gateway = signed_in({"rating.act_on_message": THREAD, "rating.list_message_work": listed}, **OF_PARKS)
+    passed = gateway.post(f"/work/messages/{ID}", data={"action": "hand_on", "note": "Theirs"})
+    assert "You have passed the message on" in gateway.get(passed.headers["location"], headers=ENGLISH).text
+    assert "You have passed the message on" not in gateway.get("/work/messages", headers=ENGLISH).text

@@ -76,3 +76,13 @@ def test_a_companys_case_leads_to_the_answer_to_its_rating():
     page = gateway.get("/cases/OH-1").text
     assert 'href="/cases/OH-1/rectification?id=r-1"' in page
     assert 'href="/cases/OH-1/rectification"' in page
+
+
+@pytest.mark.parametrize(
+    ("first", "is_offered"),
+    [(RATING | {"pictures": []}, False), (RATING | {"pictures": ["p-1"]}, True), (None, True)],
+    ids=["none", "one", "the account does not know those of an anonymous rating"],
+)
+def test_a_change_offers_to_remove_pictures_only_if_there_may_be_any(first, is_offered):
+    _, gateway = sign_in(NAMED | {"rating": first})
+    assert ('name="no-pictures"' in gateway.get(URL).text) == is_offered
