@@ -225,6 +225,7 @@ def test_public_page_lists_by_name_with_each_period():
         "about 30 ratings",
         "西街2号",
         "about 45",
+        "Previously listed separately",
         "Visits are not verified",
     ):
         assert shown in page
