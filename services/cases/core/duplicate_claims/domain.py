@@ -200,6 +200,5 @@ def _field_of(item: Mapping[str, Any], key: str) -> Mapping[str, Any]:
 
 def rule_of(item: Mapping[str, Any]) -> str:
     """Return a short hash of the item's `counts_once`. It changes when the item names other answers."""
-    return hashlib.sha256(json.dumps([_TEXT_VERSION, list_counting_rules(item)], sort_keys=True).encode()).hexdigest()[
-        :8
-    ]
+    rules = json.dumps([_TEXT_VERSION, list_counting_rules(item)], sort_keys=True)
+    return hashlib.sha256(rules.encode()).hexdigest()[:8]

@@ -248,6 +248,8 @@ class Life(RuleBasedStateMachine):
                 known = choices[action]
                 wrong = [] if right else ["nowhere"]
                 return Details(to=data.draw(st.sampled_from([*known, *wrong]))) if known or wrong else Details()
+            case "extend_limit":
+                return Details(days=10, rule="Article 1") if right or data.draw(st.booleans()) else Details()
             case "assign":
                 return Details(to="erin")
             case "deliver":
