@@ -152,6 +152,9 @@ def _is_identifying(hidden: Tag) -> bool:
 def _is_entered(control: Tag) -> bool:
     if not control.field_name or is_skipped(control) or SECRET_NAMES.search(control.field_name):
         return False
+    # this tick signs the answers above it, which may have changed
+    if "data-for-answers" in control.attributes:
+        return False
     # at the counter, the next person sees the screen, and a card reader would add their ID number to the wrong one
     return not (control.is_disabled or "data-confidential" in control.attributes)
 

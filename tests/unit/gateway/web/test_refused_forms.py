@@ -135,6 +135,8 @@ def list_lost_fields(html: str, form: dict[str, str], fields: list[Field]) -> li
         assert not before.is_confidential or form[SOURCE].startswith("counter/")
         if before.is_secret:
             assert after.value == before.value, f"{form[SOURCE]} shows a secret again"
+        elif "data-for-answers" in before.attributes:
+            assert after.value == before.value, f"{form[SOURCE]} confirms answers that may have changed"
         elif before.kind == "checkbox":
             if (after.value is not None) != ((before.name, before.attributes.get("value", "on")) in entries):
                 lost.append(before.name)
@@ -197,6 +199,11 @@ def test_a_merged_form_keeps_the_changes_of_others(revision: str, status: int) -
 def test_a_conflict_keeps_the_text_and_asks_for_the_tick_again() -> None:
     page = row('<input type="checkbox" name="agreed" value="1">')
     assert refuse(page, [("agreed", "1"), ("note", "typed")], status=409) == page.replace("stored", "typed")
+
+
+def test_the_statement_under_a_form_is_never_ticked_for_its_signer() -> None:
+    page = row('<input type="checkbox" name="_confirm" value="application" data-for-answers>')
+    assert refuse(page, [("_confirm", "application"), ("note", "typed")]) == page.replace("stored", "typed")
 
 
 def test_a_button_of_another_form_unticks_nothing() -> None:
