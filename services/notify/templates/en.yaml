@@ -1452,13 +1452,13 @@ security:
       body: "Another site told us an ID number that does not fit your account, so we signed nobody in. Please sign in with your password, or ask at a counter."
     email-changed:
       subject: "Your email address was changed"
-      body: "The email address of your account was changed. We also send this message to the old email address."
+      body: "The email address of your account was changed. If the old one was confirmed, we also send this message there."
     name-corrected:
       subject: "Your name was corrected"
       body: "An operator has corrected the name of your staff account. If you asked for this, it counts as your own change."
     phone-changed:
       subject: "Your phone number was changed"
-      body: "The phone number of your account was changed. We also send this message to the old number."
+      body: "The phone number of your account was changed. If the old one was confirmed, we also send this message there."
     new-device:
       subject: "Somebody signed in with a new browser"
       body: "Somebody signed in to your account with a browser that was never used for it before."

@@ -225,6 +225,7 @@ def test_setup_link_of_a_new_member_is_on_the_page_and_in_no_url():
     response = gateway.post("/operator/staff/new", data=form, headers=POSTED)
     assert response.status_code == 200
     assert f"{BASE}/join/the-code" in response.text
+    assert f'href="/operator/staff/{ID}"' in response.text
     assert rpc.of("identity.add_staff_member") == [
         ("s-1", form | {"department": "", "region": "", "phone": "", "locale": "en"}, {"form_key": ANY})
     ]

@@ -82,6 +82,13 @@ def test_a_correction_begins_with_the_unconfirmed_details_and_keeps_a_wrong_one(
     assert (refused.status_code, 'value="wang@"' in refused.text, 'value="王武"' in refused.text) == (422, True, True)
 
 
+@pytest.mark.parametrize("department", ["civil-affairs", None])
+def test_a_correction_promises_a_notice_only_to_supervisors_of_a_department(department):
+    _, gateway = at("operator", get_staff_member=MEMBER | {"department": department})
+    form = gateway.get(f"{HERE}/details", headers=PAGE).text
+    assert ("supervisors are notified" in form) == (department is not None)
+
+
 def test_reloading_a_new_account_leads_to_it():
     _, gateway = at("operator", add_staff_member=IdempotencyKeyReused("key"))
     page = gateway.post("/operator/staff/new", data={"username": "wang"}, headers=POSTED).text
