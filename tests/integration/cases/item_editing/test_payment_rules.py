@@ -211,6 +211,22 @@ def test_two_invoices_may_share_a_number_if_their_codes_differ(city):
     assert claim(city, "medical", invoices=table("51060126 0091000002", "51060226 0091000002"))[1] == []
 
 
+def test_a_paid_invoice_is_recognised_if_its_code_and_number_are_swapped(city):
+    city.confirm("medical")
+    first, _ = claim(city, "medical", invoices=[coded_row("0094000001", "51060126")])
+    assert claim(city, "medical", invoices=[coded_row("51060126", "0094000002")])[1] == []
+    assert claim(city, "medical", invoices=[coded_row("51060126", "0094000001")])[1] == [f"repeat:{first}"]
+
+
+@pytest.mark.parametrize(
+    ("first", "again"), [("0095000001", "510601260095000001"), ("51060126 0095000001", "0095000001 51060126")]
+)
+def test_one_claim_cannot_list_an_invoice_in_two_spellings(city, first, again):
+    city.confirm("medical")
+    with pytest.raises(InvalidInput, match="countsOnce"):
+        claim(city, "medical", invoices=table(first, again))
+
+
 def test_a_code_in_a_text_of_invoice_numbers_is_no_invoice(city):
     city.confirm("medical")
     first, _ = claim(city, "medical", "city-app", invoice_numbers="51060126 0092000001")
