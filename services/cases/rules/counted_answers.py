@@ -91,8 +91,10 @@ def read_invoice(answer: object, code_answer: object) -> list[Invoice]:
         return []
     readings = [Invoice(number, invoice_identity.read_code(code_answer))]
     if readings[0].code:
-        # another claim may have both in one field
-        readings.append(Invoice(normalize_answer(f"{code_answer} {answer}")))
+        # another claim may have both in one field, or each in the other's field
+        joined = f"{code_answer} {answer}"
+        readings.append(Invoice(normalize_answer(joined)))
+        readings += invoice_identity.split_code(joined)
     if isinstance(answer, str):
         readings += invoice_identity.split_code(answer)
     return list(dict.fromkeys(readings))
@@ -100,6 +102,8 @@ def read_invoice(answer: object, code_answer: object) -> list[Invoice]:
 
 def _are_split_differently(one: object, other: object) -> bool:
     """The parking spaces 1-11 and 11-1 have the same digits. That is enough to warn staff, but not to refuse a form."""
+    if normalize_answer(one) != normalize_answer(other):
+        return False
     ours = [part.lstrip("0") for part in _DIGITS.findall(unicodedata.normalize("NFKC", str(one)))]
     theirs = [part.lstrip("0") for part in _DIGITS.findall(unicodedata.normalize("NFKC", str(other)))]
     return len(ours) == len(theirs) and ours != theirs
