@@ -77,7 +77,7 @@ def inbox(database: Database, actor: Actor, cursor: str | None = None, limit: in
         (CaseResumed, (), "case.resumed", None),
         (CaseResumed, ("2026-03-10",), "case.appointment-off", "10 March"),
         (CaseLimitMoved, ("2026-03-23",), "case.limit-moved", None),
-        (CaseLimitMoved, ("-", "-", "extension", "2026-04-13"), "case.limit-extended", "ten working days"),
+        (CaseLimitMoved, ("-", "-", "extension", "2026-04-13"), "case.limit-extended", "the new last day"),
     ],
 )
 def test_appointment_message_shows_the_date(

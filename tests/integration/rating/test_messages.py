@@ -50,7 +50,7 @@ def test_a_question_gets_its_answer_and_the_writer_says_whether_it_helped(hall):
     closed = hall.act(writer, message, "close", solved=True, score=5)
     assert (closed["status"], closed["outcome"], closed["score"]) == ("closed", "solved", 5)
     types, bodies = hall.events(message)
-    assert types == ["message.received", "message.waiting", "message.answered"]
+    assert types == ["message.waiting", "message.received", "message.answered"]
     assert "park?" not in bodies
     assert "Behind" not in bodies
 
@@ -155,7 +155,7 @@ def test_deadline_is_extended_once_from_its_last_day(hall):
     with pytest.raises(ActionNotAllowed) as refused:
         hall.act(hall.officer, message, "prolong", "And again")
     assert refused.value.args == ("prolong", "open", prolonged["actions"])
-    assert hall.events(message)[0] == ["message.received", "message.waiting", "message.prolonged"]
+    assert hall.events(message)[0] == ["message.waiting", "message.received", "message.prolonged"]
 
 
 def test_follow_up_question_reopens_with_a_new_deadline(hall):
@@ -196,7 +196,7 @@ def test_overdue_message_escalates_to_each_level(hall):
     hall.pass_time(10)
     assert hall.see(hall.officer, message)["due_state"] == "escalated"
     types, bodies = hall.events(message)
-    assert types == ["message.received", "message.waiting", "message.escalated", "message.escalated"]
+    assert types == ["message.waiting", "message.received", "message.escalated", "message.escalated"]
     assert bodies.index('"supervisor"') < bodies.index('"operator"')
 
 
@@ -292,7 +292,7 @@ def test_merged_messages_go_with_the_one_that_is_answered(hall):
     hall.act(hall.other, first, "refer", competent="The district court")
     seen = hall.see(writer, second)
     assert (seen["outcome"], seen["competent"]) == ("referred", "The district court")
-    steps = ["received", "waiting", "merged", "prolonged", "handed-on", "referred"]
+    steps = ["waiting", "received", "merged", "prolonged", "handed-on", "referred"]
     assert hall.events(second)[0] == [f"message.{what}" for what in steps]
 
 
