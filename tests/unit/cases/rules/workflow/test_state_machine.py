@@ -18,6 +18,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
 from onehall.contracts.actors import Actor
+from onehall.contracts.collection import READY
 from onehall.contracts.errors import CaseChanged, ServiceError, VersionNeeded
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.workflow import actions, automatic_changes
@@ -60,13 +61,13 @@ CARRIED = {
 }
 """Where the papers of a case are after each action. The keys are where they were before, and the action. The case was
 filed in another region (docs/staff/cross-region.md). Its result goes the other way."""
-OF_EITHER_DEPARTMENT = {"hand_back", "take_back", "deliver", "reopen"}
+OF_EITHER_DEPARTMENT = {"hand_back", "take_back", "deliver", "reopen", "extend_limit"}
 BY_WHOEVER_HAS_IT = {"accept", "accept_provisionally", "not_accept", "request_correction", "suspend", "resume"}
 BY_WHOEVER_HAS_IT |= {"finish_step", "approve", "refuse", "delegate", "return_to_step"}
 OF_A_STEP = BY_WHOEVER_HAS_IT - {"resume", "return_to_step"}
 WITH_A_REASON = {"not_accept", "refuse", "suspend", "delegate", "reopen", "transfer", "return_papers", "return_to_step"}
 WITH_A_VERSION = {"return_to_step", "finish_step", "assign", "release", "delegate", "hand_back", "reopen"} | ELSEWHERE
-WITH_A_REASON |= {"take_back"}
+WITH_A_REASON |= {"take_back", "extend_limit"}
 WITH_A_VERSION |= {"take_back", "approve", "refuse", "not_accept"}
 OF_TIME = {"case.due-soon", "case.overdue", "case.escalated", "case.lapsed"}
 
@@ -74,6 +75,7 @@ CHINA = timezone(timedelta(hours=8))
 START = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 HOME, OTHER = "civil-affairs", "market-regulation"
 FAR_HALL = "chengdu-centre"
+EXTENSION_DAYS = 10
 CITIZEN = Actor(subject="alice", client="web")
 PEOPLE = (
     CITIZEN,
@@ -249,7 +251,9 @@ class Life(RuleBasedStateMachine):
                 wrong = [] if right else ["nowhere"]
                 return Details(to=data.draw(st.sampled_from([*known, *wrong]))) if known or wrong else Details()
             case "extend_limit":
-                return Details(days=10, rule="Article 1") if right or data.draw(st.booleans()) else Details()
+                return (
+                    Details(days=EXTENSION_DAYS, rule="Article 1") if right or data.draw(st.booleans()) else Details()
+                )
             case "assign":
                 return Details(to="erin")
             case "deliver":
@@ -294,7 +298,8 @@ class Life(RuleBasedStateMachine):
         if action == "return_to_step" and change.case.handled_by != before.handled_by:
             events += ("case.handed-back" if change.case.handled_by == before.department else "case.delegated",)
         if (action, before.papers, before.decision) == ("receive_papers", "result-under-way", "approved"):
-            events += () if before.delivered_by else ("collection.announced",)
+            is_known = before.delivered_by or before.collection == READY
+            events += () if is_known else ("collection.announced",)
         assert tuple(event.type for event in change.events) == events
         assert change.case.status == self.expected(law, before)
         self.require_responsibility(action, details, before, change.case)
@@ -397,9 +402,19 @@ class Life(RuleBasedStateMachine):
         if action in ("accept", "accept_provisionally", "supply", "reopen"):
             self.begin_clock()
             if after.status != "submitted":
-                assert self.left == self.procedure.statutory_days
+                assert self.left == self.procedure.statutory_days + after.statutory_extension
+        elif action == "extend_limit":
+            self.extend_clock()
         elif runs and not was:
             self.run_clock()
+
+    def extend_clock(self) -> None:
+        """The last day moves by working days, whatever the limit's unit. The new day is announced again."""
+        later = last_of(self.last, EXTENSION_DAYS, "working")
+        assert self.left is not None
+        self.left += days_behind(self.last, later, self.unit)
+        self.last = later
+        self.announced = {key for key in self.announced if key[0] != "case.due-soon"}
 
     def stop_clock(self) -> None:
         """Remember how many days are left. Today is not whole, so there is one more day if it is the last one."""
