@@ -134,7 +134,8 @@ def _about_seals(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
         values = {"number": worst["number"], "reason": worst["reason"]}
         hurt = impact.of_dependency(dependency_health.SEALS)
         since = datetime.fromisoformat(worst["since"])
-        yield Finding(State.WRONG, "seals-refused", values, since, hurt=hurt, more={"is_theirs": True})
+        code = "seals-refused" if worst["reason"] else "seals-retried"
+        yield Finding(State.WRONG, code, values, since, hurt=hurt, more={"is_theirs": True})
 
 
 def _about_calendar(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:

@@ -135,6 +135,7 @@ _SAME: Final = {
     "signatures-old": _Same("SignaturesTooOld"),
     "calendar-ends": _Same("CalendarEnds"),
     "seals-refused": _Same("SealsLate"),
+    "seals-retried": _Same("SealsLate"),
     "disk-full": _Same("DiskFilling"),
 }
 

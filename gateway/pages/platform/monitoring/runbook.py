@@ -55,6 +55,7 @@ _ENTRY_BY_CODE: Final = {
     "replica-down": "ProcessDown",
     "replication-asynchronous": "a-forced-promotion",
     "seals-refused": "SealsLate",
+    "seals-retried": "SealsLate",
     "services-unstaffed": "ServiceWithoutOfficer",
     "signatures-old": "SignaturesTooOld",
     "signatures-undated": "SignaturesUndated",

@@ -108,11 +108,14 @@ _RESET = text(
     """
 )
 _MEASURE = text(
-    "SELECT min(due_since), count(fault),"
-    " (array_agg(fault ORDER BY due_since, result) FILTER (WHERE fault IS NOT NULL))[1]"
-    " FROM (SELECT result, due_since, fault FROM result_seals WHERE next_at IS NOT NULL AND due_since <= :now"
-    " UNION ALL SELECT id, due_since, fault FROM proof_seals WHERE next_at IS NOT NULL"
-    ") AS unfinished"
+    """
+    SELECT min(due_since), count(*) FILTER (WHERE fault IS NOT NULL OR refused_since IS NOT NULL),
+        (array_agg(fault ORDER BY due_since, result) FILTER (WHERE fault IS NOT NULL))[1]
+    FROM (
+        SELECT result, due_since, fault, refused_since FROM result_seals WHERE next_at IS NOT NULL AND due_since <= :now
+        UNION ALL SELECT id, due_since, fault, refused_since FROM proof_seals WHERE next_at IS NOT NULL
+    ) AS unfinished
+    """
 )
 
 
@@ -184,6 +187,6 @@ def reset(session: Session, seal_id: str, now: datetime) -> None:
 
 def measure(session: Session, now: datetime) -> tuple[datetime | None, int, str | None]:
     """Return when the oldest unfinished seal became due, how many seals the service refuses, and the reason for the
-    first refusal."""
+    first refusal. A refused seal counts until it is finished, but has no reason while its retry awaits a response."""
     oldest, refused, error = session.execute(_MEASURE, {"now": now}).one()
     return oldest, refused, error

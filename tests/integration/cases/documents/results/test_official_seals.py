@@ -358,6 +358,21 @@ def test_officers_and_operators_can_try_a_refused_seal_at_once(city):
     assert city.state(second)["state"] == "sealed"
 
 
+def test_a_refused_seal_counts_as_refused_until_its_retry_has_succeeded(city):
+    def measure():
+        return city.within(lambda tx: official_seal_store.measure(tx.session, tx.now))[1:]
+
+    city.approve()
+    city.service.mood = "refuses"
+    city.later = SOON
+    city.seal()
+    city.within(refused_seals.retry_refused_seals, actor=Actor("otto", "web", roles=("operator",)))
+    assert measure() == (1, None)
+    city.service.mood = ""
+    city.seal()
+    assert measure() == (0, None)
+
+
 def test_a_response_with_another_document_is_not_stored(city):
     number = city.approve()
     city.service.mood = "mixes-up"

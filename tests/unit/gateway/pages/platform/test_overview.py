@@ -324,6 +324,14 @@ def test_refused_seals_are_tried_again_by_one_button(watched):
     assert 'form="retry-seals"' in shown.html
 
 
+def test_refused_seals_stay_a_problem_while_they_are_tried_again(watched):
+    watched.statuses["cases"]["refused_seals"] = {"number": 2, "since": clock.now().isoformat(), "reason": None}
+    shown = watched.look()
+    assert shown.problems == ["seals-retried"]
+    assert "trying again" in shown.text
+    assert 'form="retry-seals"' not in shown.html
+
+
 def test_an_alert_is_listed_unless_a_finding_names_its_cause(monkeypatch):
     since = clock.now()
     watched = with_alerts(monkeypatch, (Alert("BrokerUnreachable", True, since), Alert("AccessLogBroken", True, since)))

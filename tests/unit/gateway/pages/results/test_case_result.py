@@ -323,6 +323,7 @@ def test_a_refused_seal_can_be_tried_again_from_the_results_page():
     page = gateway.get("/cases/OH-1/result?lang=en").text
     assert 'action="/cases/OH-1/result/seal"' in page
     assert "Try now" in page
+    assert "on its way" not in page
     assert gateway.post("/cases/OH-1/result/seal").headers["location"] == "/cases/OH-1/result"
     assert rpc.of("cases.retry_seal") == [("OH-1",)]
 
