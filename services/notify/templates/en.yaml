@@ -1489,7 +1489,7 @@ security:
       body: "Somebody recovered your account and set a new password. Every browser and app was signed out."
     refused:
       subject: "We have blocked your password to protect your account"
-      body: "Somebody told us that a change of your account was not made by you. So we signed out every browser and app, and the old password no longer works. Please set a new password: choose \"Forgotten your password?\" on the sign-in page, or come to a counter."
+      body: "Somebody told us that a change of your account was not made by you. So we signed out every browser and app, and the old password no longer works. Please set a new password: choose \"Forgotten your password?\" on the sign-in page, or come to a counter. If you are a member of staff, ask an operator."
     other:
       subject: "A security notice about your account"
       body: "Something happened that concerns the security of your account."

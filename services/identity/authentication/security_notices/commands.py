@@ -8,7 +8,7 @@ asks for them when it sends the notice.
 from __future__ import annotations
 
 import secrets
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -34,7 +34,7 @@ def notify_change(
     previous: Any | None = None,
     displaced: Sequence[Any] = (),
     language: str | None = None,
-    except_channel: str | None = None,
+    except_channels: Collection[str] = (),
 ) -> str:
     """Add a notice that a security setting of the account has changed, and return the notice's id. The account stays
     locked until the transaction ends.
@@ -44,7 +44,7 @@ def notify_change(
     lost in a dispute (see the module `disputes`), the newest first. For each kind of address, the newest gets all
     notices from then on. The oldest gets only this notice, because a thief may have changed the address again before
     the dispute. `language` is the new language of the account, if the change has brought one.
-    `except_channel` is a channel on which the owner gets another message about this change.
+    `except_channels` do not get the notice, because they get another message, or may not reach the owner.
     """
     session = tx.session
     lifetime = disputes.MAX_DURATION if change == security.REFUSED else LIFETIME
@@ -57,8 +57,7 @@ def notify_change(
         store.add_address(session, notice, address, is_displaced=is_displaced)
     channels = [f"{CHANNEL_OF[row.kind]}-{security.DISPLACED if is_ else security.FORMER}" for row, is_ in lost]
     channels += store.copy_addresses(session, notice, subject, tx.now)
-    if except_channel in channels:
-        channels.remove(except_channel)
+    channels = [channel for channel in channels if channel not in except_channels]
     _publish(session, subject, change, notice, _worthwhile(change, channels), language)
     return notice
 

@@ -78,7 +78,7 @@ def on_ready(tx: Transaction, due: Due) -> None:
     recovery = store.get(tx.session, due.key, tx.now)
     if recovery is None or store.get_recoverable(tx.session, recovery.subject) is None:
         return
-    notices.notify_change(tx, recovery.subject, security.RECOVERY_READY, except_channel=recovery.way)
+    notices.notify_change(tx, recovery.subject, security.RECOVERY_READY, except_channels=[recovery.way])
     _send_link(tx, recovery)
 
 

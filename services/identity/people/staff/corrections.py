@@ -7,7 +7,7 @@ no code for signing in or for a recovery until the owner has confirmed it.
 
 from __future__ import annotations
 
-from typing import Final
+from typing import Any, Final
 
 from chassis.domain.responses.staff_changes import StaffAddress, StaffContacts, StaffDetails
 from onehall.contracts import security, typed
@@ -73,12 +73,16 @@ def correct(tx: Transaction, subject: str, details: StaffDetails) -> bool:
     waiting_period.cancel(tx.session, subject)
     # the address of somebody who is only invited may be a stranger's, who must not be able to lock the account
     is_notified = not member.is_invited
+    # a new address may be mistyped, and the code in a notice would let a stranger lock the account
+    new_channels = [CHANNEL_OF[kind] for kind in addresses]
     for kind, value in addresses.items():
-        _replace_address(tx, subject, kind, value, is_notified=is_notified)
+        previous = _replace_address(tx, subject, kind, value)
+        if is_notified or previous is not None:
+            notices.notify_change(tx, subject, _NOTICES[kind], previous=previous, except_channels=new_channels)
     if name != member.name:
         identity_store.set_name(tx.session, subject, name)
         if is_notified:
-            notices.notify_change(tx, subject, security.NAME_CORRECTED)
+            notices.notify_change(tx, subject, security.NAME_CORRECTED, except_channels=new_channels)
     commands.record_change(tx, subject, "details-changed")
     new_staff.record_credentials(tx, [subject], "details")
     if member.is_invited and not member.is_disabled:
@@ -111,7 +115,8 @@ def _list_changed_addresses(tx: Transaction, subject: str, entered: Particulars)
     return changed
 
 
-def _replace_address(tx: Transaction, subject: str, kind: str, value: str | None, *, is_notified: bool) -> None:
+def _replace_address(tx: Transaction, subject: str, kind: str, value: str | None) -> Any | None:
+    """Return the row of the replaced address, if its owner had confirmed it."""
     previous = notice_store.get_identifier(tx.session, subject, kind)
     if previous is not None and previous.confirmed_at is None:
         # a mistyped address gets no notice
@@ -122,5 +127,4 @@ def _replace_address(tx: Transaction, subject: str, kind: str, value: str | None
         identifiers.save(tx.session, tx.keys.vault, subject, Particulars(**{kind: value}))
     # codes go only to confirmed addresses, so this factor would lock its owner out
     factors.remove_code_factor(tx.session, subject, CHANNEL_OF[kind])
-    if is_notified or previous is not None:
-        notices.notify_change(tx, subject, _NOTICES[kind], previous=previous)
+    return previous

@@ -1,5 +1,6 @@
 """Operators correct staff accounts without taking them over, and auditors find people by what they can name."""
 
+import json
 import secrets
 from dataclasses import replace
 
@@ -67,6 +68,13 @@ def list_notified(driver, subject):
         return {identifiers.decrypt_row(driver.keys.vault, row) for row in notices.list_addresses(session, ids)}
 
 
+def list_notice_channels(driver, subject):
+    bodies = column(driver, "SELECT body FROM outbox WHERE position(:subject IN body) > 0 ORDER BY id", subject)
+    events = [json.loads(body) for body in bodies]
+    notices = [event["data"] for event in events if event["type"] == "account.security-changed"]
+    return [(notice["change"], notice["ways"]) for notice in notices]
+
+
 def list_reported(driver, subject):
     return set(column(driver, "SELECT reason FROM new_staff WHERE account = :subject", subject))
 
@@ -102,6 +110,15 @@ def test_a_confirmed_address_is_masked_and_notified_and_its_replacement_is_uncon
     notified = "SELECT kind FROM security_notice_addresses WHERE subject = :subject AND is_former"
     assert column(driver, notified, account.subject) == ["email"]
     assert not operator("get_staff_member", account.subject)["contacts"]["email"]["is_confirmed"]
+
+
+def test_an_address_that_the_operator_has_typed_gets_no_code_that_locks_the_account(driver, operator):
+    account, own = driver.register(roles=("officer",), department="housing"), f"{secrets.token_hex(4)}@example.org"
+    save(driver, account.subject, driver.now, email=own)
+    before = list_notice_channels(driver, account.subject)
+    operator("correct_staff_member", account.subject, {"name": "冯小刚", "email": WRONG, "phone": "13900001234"})
+    added = list_notice_channels(driver, account.subject)[len(before) :]
+    assert dict(added) == {"email-changed": "mail-former", "phone-changed": "-", "name-corrected": "-"}
 
 
 @pytest.mark.parametrize("wrong", [{"name": " "}, {"name": "冯" * 500}, {"email": "feng@"}, {"phone": "12"}])
