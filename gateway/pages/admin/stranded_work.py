@@ -17,7 +17,8 @@ async def describe_stranded_work(page: Page, preview: PostPreview) -> list[str]:
         return []
     known, translate = city.current(), page.translate
     sentences = []
-    if department := preview["last_officer_of"]:
+    department = preview["last_officer_of"]
+    if department and not _has_successor(department):
         name = translate.pick(known.department_name(department)) or department
         sentences.append(translate("stranded.last-officer", name=preview["name"], department=name))
     try:
@@ -30,3 +31,9 @@ async def describe_stranded_work(page: Page, preview: PostPreview) -> list[str]:
     for office, text in describe_unstaffed(stranded["unstaffed"], translate, known.directory):
         sentences.append(f"{office} — {text}")
     return sentences
+
+
+def _has_successor(code: str) -> bool:
+    """The officers of a successor answer the messages and bad ratings of a merged department."""
+    department = city.current().department(code)
+    return department is not None and bool(department.get("successor"))

@@ -70,6 +70,14 @@ def test_disabling_says_what_it_strands_or_that_this_is_unknown(stranded, words)
     assert f'action="{HERE}/disable"' in asked
 
 
+def test_the_last_officer_of_a_merged_department_moves_without_a_warning():
+    rpc, gateway = at_last_officer({"released": 0, "unstaffed": []})
+    merged = {"code": "civil-affairs", "name": named("Civil Affairs"), "closed": True, "successor": "housing"}
+    set_city(departments=[merged, {"code": "housing", "name": named("Housing")}])
+    assert gateway.post(f"{HERE}/grant", data=MOVE, headers=POSTED).status_code == 303
+    assert len(rpc.of("identity.grant_role")) == 1
+
+
 def test_a_correction_begins_with_the_unconfirmed_details_and_keeps_a_wrong_one():
     rpc, gateway = at("operator", get_staff_member=MEMBER | {"is_invited": True})
     assert "wang@exmaple.org" in gateway.get(HERE, headers=PAGE).text
