@@ -143,6 +143,7 @@ async def show_page(
     }
     if is_mine:
         just_submitted = "submitted" in page.request.query_params
+        shown["just_changed_rating"] = "rating-changed" in page.request.query_params
         own = applicant_view.described(page, file, shown) | progress_by_code.code_of(page, case)
         template = "kiosk/case.html" if page.channel is KIOSK_CHANNEL else "cases/case.html"
         # an approval has good wishes of its own at the top of the page (`good_news`)

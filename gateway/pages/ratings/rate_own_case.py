@@ -102,7 +102,8 @@ async def _rate(page: Page, number: str, sequence: int | None) -> Response:
             await page.call(rating.change_rating, shown, found["sequence"], payload)
         except RatingStands:
             return unsaved_page(page, "rating.stands", typed, back)
-        return RedirectResponse(f"{back}{'' if sequence else '#rating'}", 303)
+        # the URL is the same for every change, so that no log shows which ratings are anonymous
+        return RedirectResponse(f"{back}?rating-changed=1", 303)
     key = recent_rating.make_key(number, found["sequence"], payload)
     try:
         given = await page.call(rating.rate_encounter, shown, found["sequence"], payload, origin_of(page))

@@ -37,6 +37,16 @@ def test_changing_an_anonymous_rating_sends_only_what_was_entered(typed, sent):
 
 
 @pytest.mark.parametrize("first", [NAMED, ANONYMOUS])
+def test_the_case_confirms_a_change_also_of_a_rating_that_it_does_not_show(first):
+    rpc, gateway = sign_in(first)
+    rpc.answers["cases.get_case_file"] = FILE
+    target = gateway.post(URL, data={"score": "2", "change": "1"}).headers["location"]
+    english = {"Accept-Language": "en"}
+    assert "We have changed your rating" in gateway.get(target, headers=english).text
+    assert "We have changed your rating" not in gateway.get("/cases/OH-1", headers=english).text
+
+
+@pytest.mark.parametrize("first", [NAMED, ANONYMOUS])
 def test_a_second_rating_is_offered_as_a_change(first):
     rpc, gateway = sign_in(first)
     page = gateway.post(URL, data=COMPLAINT)
