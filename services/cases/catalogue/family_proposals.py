@@ -9,8 +9,9 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
-from typing import Final
+from typing import Any, Final
 
+from chassis.domain.document_name_detection import material_name
 from chassis.formats.spreadsheets.cells import word
 from services.cases.catalogue.document_kinds import DocumentType, shipped_types
 from services.cases.catalogue.form_library import propose_form
@@ -37,6 +38,7 @@ _NO_PAYMENT: Final = re.compile("暂停|停[止发]|恢复|变更|查询|认证|
 _ENQUIRY: Final = re.compile("查询|(?:出具|开具|打印).*(?:证明|记录|清单)$|(?:证明|记录单?|清单)的?(?:出具|开具|打印)$")
 _NO_ENQUIRY: Final = re.compile("密码|授权|异议|变更|更正")
 _INFORMATION_REQUEST: Final = re.compile("(?:信息|资料|政务)的?公开|申请公开|公开.*政[府务]信息")
+_INFORMATION_REGULATION: Final = "政府信息公开条例"
 _PUBLISHED_ANYWAY: Final = re.compile("年报|年度?报告|指南|目录|主动公开")
 _REPORT: Final = re.compile("(?:备案|报告|报送|报备)$")
 _NO_REPORT: Final = re.compile("许可|注册|审批|核准|核发|出具")
@@ -115,6 +117,15 @@ def is_named_as_record(name: str) -> bool:
 def is_named_as_information_request(name: str) -> bool:
     spelled = normalize(name)
     return bool(_INFORMATION_REQUEST.search(spelled)) and not _PUBLISHED_ANYWAY.search(spelled)
+
+
+def seems_to_take_information_requests(description: Mapping[str, Any]) -> bool:
+    """What the item says itself wins over its legal basis and its name."""
+    if description.get("information_request") is not None:
+        return bool(description["information_request"])
+    if _INFORMATION_REGULATION in material_name({"name": description.get("legal_basis")}):
+        return True
+    return is_named_as_information_request(material_name(dict(description)))
 
 
 def is_named_as_payment(name: str) -> bool:

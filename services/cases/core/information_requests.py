@@ -4,24 +4,24 @@ only changes what pages say and ask, and counts the time limit from an earlier d
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import Any
 
 from onehall.contracts.errors import Fault, InvalidInput
-from services.cases.catalogue.family_proposals import is_named_as_information_request
+from services.cases.catalogue.family_proposals import seems_to_take_information_requests
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_titles import INFORMATION_REPLY_TITLE
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
-_REGULATION: Final = "政府信息公开条例"
-
 
 def may_be_information_request(tx: Transaction, case: Case) -> bool:
-    return _can_end_with_reply(tx.item(case.item, case.item_version)) and _seems_to_ask(find_current_item(tx, case))
+    if not _can_end_with_reply(tx.item(case.item, case.item_version)):
+        return False
+    return seems_to_take_information_requests(find_current_item(tx, case).description)
 
 
 def may_take_information_requests(item: ServiceItem) -> bool:
-    return _can_end_with_reply(item) and _seems_to_ask(item)
+    return _can_end_with_reply(item) and seems_to_take_information_requests(item.description)
 
 
 def with_reply_title(item: ServiceItem, described: dict[str, Any]) -> dict[str, Any]:
@@ -36,14 +36,6 @@ def find_current_item(tx: Transaction, case: Case) -> ServiceItem:
     if case.item in tx.catalogue:
         return tx.catalogue.get(case.item)
     return tx.item(case.item, case.item_version)
-
-
-def _seems_to_ask(item: ServiceItem) -> bool:
-    if item.is_information_request is not None:
-        return item.is_information_request
-    if _REGULATION in item.description.get("legal_basis", {}).get("zh-Hans", ""):
-        return True
-    return is_named_as_information_request(item.name["zh-Hans"])
 
 
 def require_withholding(tx: Transaction, case: Case, sent: str | None, allowed: Sequence[str]) -> str | None:
