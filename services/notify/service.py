@@ -102,6 +102,8 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
         *("work.given", "work.basis-lost", "work.escalating", "work.escalated"),
         *("work.opinion-wanted", "work.opinion-given", "work.opinion-missed", "work.opinion-ended"),
         *("work.appointment-off", "work.call-wanted", "work.seal-refused"),
+        *("work.review-wanted", "work.signature-wanted"),
+        *("work.proposal-urgent", "work.proposal-returned", "work.proposal-void"),
     )
     def on_work_notice(self, session: Session, envelope: Envelope) -> None:
         escalations.notify_of_work(session, envelope, self._mornings)
@@ -136,6 +138,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event("work.copies-remain")
     def on_copies_remain(self, session: Session, envelope: Envelope) -> None:
+        escalations.save_for_supervisors(session, envelope)
+
+    @on_event("work.signer-lacking")
+    def on_signer_lacking(self, session: Session, envelope: Envelope) -> None:
         escalations.save_for_supervisors(session, envelope)
 
     @on_event("work.webhook-failed")

@@ -18,6 +18,7 @@ from onehall.contracts.events import (
     MessageWaiting,
     RectificationEscalated,
     RectificationWaiting,
+    SignerLacking,
     StaffAdded,
     WebhookFailed,
     WorkCopiesRemain,
@@ -54,6 +55,13 @@ officer there has it."""
 
 MESSAGES_INHERITED: Final = "work.messages-inherited"
 _OF_INHERITED_WORK: Final = (WorkInherited.type, MESSAGES_INHERITED, f"rectification.{TO_TAKE_OVER}")
+_ELSE_TO_OFFICERS: Final = (
+    WorkPaymentUnconfirmed.type,
+    WorkCopiesRemain.type,
+    MessageDissatisfied.type,
+    SignerLacking.type,
+)
+"""Officers get these if the office has no supervisor."""
 
 OFFICER: Final = "officer"
 SUPERVISOR: Final = "supervisor"
@@ -270,7 +278,7 @@ def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[st
         return escalation.told, people
     if escalation.told == WebhookFailed.type:
         return WebhookFailed.type, staff_of(OFFICER, escalation.department, None)
-    if escalation.told in (WorkPaymentUnconfirmed.type, WorkCopiesRemain.type, MessageDissatisfied.type):
+    if escalation.told in _ELSE_TO_OFFICERS:
         return escalation.told, staff_of(OFFICER, escalation.department, escalation.region)
     log.warning(
         "the department %s has nobody with the role %s, so operators are told that its work is overdue",

@@ -191,6 +191,12 @@ short-subjects:
   work.bulletin-returned: Bulletin returned
   work.item-returned: Change returned
   work.item-failed: Change not published
+  work.review-wanted: Decision to review
+  work.signature-wanted: Decision to sign
+  work.proposal-urgent: Review or sign today
+  work.proposal-returned: Proposal sent back
+  work.proposal-void: Proposal is void
+  work.signer-lacking: Nobody can sign
   work.opinion-wanted: Opinion wanted
   work.opinion-wanted-department: Opinion wanted
   work.opinion-given: Opinion arrived
@@ -465,6 +471,48 @@ events:
       Case {{ number }} ("{{ item }}") was passed to your department. Nobody has claimed it yet.
 
       Open the case to claim it, or to assign it to a colleague. Its limit stays the same.
+
+  work.review-wanted:
+    subject: "Please review: {{ item }} ({{ number }})"
+    body: |
+      A colleague has proposed a decision on case {{ number }} ("{{ item }}").
+
+      Please read it, then pass it on for signature or send it back. If there are several reviewers, one of you is enough.
+
+  work.signature-wanted:
+    subject: "Please sign: {{ item }} ({{ number }})"
+    body: |
+      A proposed decision on case {{ number }} ("{{ item }}") is waiting for your signature.
+
+      Please read it, then sign it or send it back. If there are several signers, one of you is enough.
+
+  work.proposal-urgent:
+    subject: "Please review or sign today: {{ item }} ({{ number }})"
+    body: |
+      The proposed decision on case {{ number }} ("{{ item }}") is still waiting for you. The deadline is near or has passed.
+
+      Please deal with it today. The clock keeps running until the decision is signed.
+
+  work.proposal-returned:
+    subject: "Your proposal was sent back: {{ item }} ({{ number }})"
+    body: |
+      Your proposed decision on case {{ number }} ("{{ item }}") was sent back.
+
+      Open the case to read why, and propose again when you are ready. The clock keeps running.
+
+  work.proposal-void:
+    subject: "Your proposal is void: {{ item }} ({{ number }})"
+    body: |
+      Your proposed decision on case {{ number }} ("{{ item }}") can no longer be signed, because something has changed since you proposed it.
+
+      Please check the case. If it still needs a decision, propose again.
+
+  work.signer-lacking:
+    subject: "Nobody can review or sign: {{ item }} ({{ number }})"
+    body: |
+      The proposed decision on case {{ number }} ("{{ item }}") is waiting, but none of the named people may review or sign it. Nobody may act twice on a case, or on a case of their own.
+
+      Please name another reviewer or signer. The clock keeps running.
 
   # to the officer who is asked for an opinion on a case
   work.opinion-wanted:

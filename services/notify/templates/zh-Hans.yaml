@@ -325,6 +325,48 @@ events:
 
       办理期限不变。请在办件页面认领，或者指派给同事。
 
+  work.review-wanted:
+    subject: "请审核：{{ item }}（{{ number }}）"
+    body: |
+      “{{ item }}”的办件 {{ number }} 已由承办人提交审核。
+
+      请查看后报送签发，或退回承办人。有多名审核人的，一人审核即可。
+
+  work.signature-wanted:
+    subject: "请签发：{{ item }}（{{ number }}）"
+    body: |
+      “{{ item }}”的办件 {{ number }} 等待您签发。
+
+      请查看后签发，或退回承办人。有多名签发人的，一人签发即可。
+
+  work.proposal-urgent:
+    subject: "请在今天审核或签发：{{ item }}（{{ number }}）"
+    body: |
+      “{{ item }}”的办件 {{ number }} 仍在等待您审核或签发，办理期限即将届满或已经届满。
+
+      请在今天处理。签发之前，办理时限照常计算。
+
+  work.proposal-returned:
+    subject: "拟办决定被退回：{{ item }}（{{ number }}）"
+    body: |
+      您就“{{ item }}”的办件 {{ number }} 提交的拟办决定已被退回。
+
+      退回意见在办件页面上，请修改后重新提交。办理时限照常计算。
+
+  work.proposal-void:
+    subject: "拟办决定已失效：{{ item }}（{{ number }}）"
+    body: |
+      您就“{{ item }}”的办件 {{ number }} 提交拟办决定后，情况发生了变化，该决定已无法签发。
+
+      请核对办件。仍需作出决定的，请重新提交。
+
+  work.signer-lacking:
+    subject: "无人可以审核或签发：{{ item }}（{{ number }}）"
+    body: |
+      “{{ item }}”的办件 {{ number }} 正在等待审核或签发，但已指定的人员都不能处理：同一人不能经办两个环节，也不能处理与本人有关的办件。
+
+      请增加审核人或签发人。办理时限照常计算。
+
   # to the officer who is asked for an opinion on a case
   work.opinion-wanted:
     subject: "有同事征求您的意见：{{ item }}（{{ number }}）"

@@ -325,6 +325,48 @@ events:
 
       辦理期限不變。請在辦件頁面認領，或者指派給同事。
 
+  work.review-wanted:
+    subject: "請審核：{{ item }}（{{ number }}）"
+    body: |
+      「{{ item }}」的辦件 {{ number }} 已由承辦人提交審核。
+
+      請查看後報送簽發，或退回承辦人。有多名審核人的，一人審核即可。
+
+  work.signature-wanted:
+    subject: "請簽發：{{ item }}（{{ number }}）"
+    body: |
+      「{{ item }}」的辦件 {{ number }} 等待您簽發。
+
+      請查看後簽發，或退回承辦人。有多名簽發人的，一人簽發即可。
+
+  work.proposal-urgent:
+    subject: "請在今天審核或簽發：{{ item }}（{{ number }}）"
+    body: |
+      「{{ item }}」的辦件 {{ number }} 仍在等待您審核或簽發，辦理期限即將屆滿或已經屆滿。
+
+      請在今天處理。簽發之前，辦理時限照常計算。
+
+  work.proposal-returned:
+    subject: "擬辦決定被退回：{{ item }}（{{ number }}）"
+    body: |
+      您就「{{ item }}」的辦件 {{ number }} 提交的擬辦決定已被退回。
+
+      退回意見在辦件頁面上，請修改後重新提交。辦理時限照常計算。
+
+  work.proposal-void:
+    subject: "擬辦決定已失效：{{ item }}（{{ number }}）"
+    body: |
+      您就「{{ item }}」的辦件 {{ number }} 提交擬辦決定後，情況發生了變化，該決定已無法簽發。
+
+      請核對辦件。仍需作出決定的，請重新提交。
+
+  work.signer-lacking:
+    subject: "無人可以審核或簽發：{{ item }}（{{ number }}）"
+    body: |
+      「{{ item }}」的辦件 {{ number }} 正在等待審核或簽發，但已指定的人員都不能處理：同一人不能經辦兩個環節，也不能處理與本人有關的辦件。
+
+      請增加審核人或簽發人。辦理時限照常計算。
+
   # to the officer who is asked for an opinion on a case
   work.opinion-wanted:
     subject: "有同事徵求您的意見：{{ item }}（{{ number }}）"

@@ -1,0 +1,42 @@
+"""Notices to staff about a proposed decision. They are private: no proposal reaches the applicant or a department's
+systems."""
+
+from __future__ import annotations
+
+from onehall.contracts.events.handling import WorkNotice
+
+
+class ReviewWanted(WorkNotice):
+    """A proposal waits for a reviewer. Each eligible reviewer gets an event of their own."""
+
+    type = "work.review-wanted"
+
+
+class SignatureWanted(WorkNotice):
+    """A proposal waits for a signer. Each eligible signer gets an event of their own."""
+
+    type = "work.signature-wanted"
+
+
+class SignerLacking(WorkNotice):
+    """None of the named people may review or sign a proposal. Supervisors get it."""
+
+    type = "work.signer-lacking"
+
+
+class ProposalUrgent(WorkNotice):
+    """The deadline of a case is near or has passed, and its proposal waits for this reviewer or signer."""
+
+    type = "work.proposal-urgent"
+
+
+class ProposalReturned(WorkNotice):
+    """A reviewer or signer has sent the officer's proposal back."""
+
+    type = "work.proposal-returned"
+
+
+class ProposalVoid(WorkNotice):
+    """The officer's proposal can no longer be signed, because the case or the office's rule has changed."""
+
+    type = "work.proposal-void"

@@ -1,0 +1,54 @@
+"""Notifies whoever must act next on a proposal."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Collection
+
+from chassis.messaging import outbox
+from onehall.contracts.events import (
+    ProposalReturned,
+    ProposalUrgent,
+    ProposalVoid,
+    ReviewWanted,
+    SignatureWanted,
+    SignerLacking,
+    WorkNotice,
+)
+from services.cases.core.transaction import Transaction
+from services.cases.rules.workflow.case import Case
+
+
+def ask_to_review(tx: Transaction, case: Case, eligible: Collection[str]) -> None:
+    _notify_level(tx, ReviewWanted, case, eligible)
+
+
+def ask_to_sign(tx: Transaction, case: Case, eligible: Collection[str]) -> None:
+    _notify_level(tx, SignatureWanted, case, eligible)
+
+
+def warn_of_deadline(tx: Transaction, case: Case, eligible: Collection[str]) -> None:
+    _notify_level(tx, ProposalUrgent, case, eligible)
+
+
+def notify_return(tx: Transaction, case: Case, officer: str) -> None:
+    _add(tx, ProposalReturned, case, officer)
+
+
+def notify_void(tx: Transaction, case: Case, officer: str) -> None:
+    """An officer who voids their own proposal sees that on the case's page."""
+    if officer != tx.actor.hand:
+        _add(tx, ProposalVoid, case, officer)
+
+
+def _notify_level(tx: Transaction, event: type[WorkNotice], case: Case, eligible: Collection[str]) -> None:
+    """No level is skipped, so the supervisors must name somebody if nobody is eligible."""
+    if not eligible:
+        _add(tx, SignerLacking, case, "-")
+    for account in sorted(eligible):
+        _add(tx, event, case, account)
+
+
+def _add(tx: Transaction, event: type[WorkNotice], case: Case, account: str) -> None:
+    notice = event(str(uuid.uuid4()), case.number, case.item, case.handled_by, case.region, account)
+    outbox.add(tx.session, notice, sequence=1, actor=tx.actor)
