@@ -262,6 +262,7 @@ TABLES: Final[Tables] = {
     "last_backup": NotPersonal(),
     "result_numbers": NotPersonal(),
     "shared_lists": NotPersonal(),
+    "signing_rules": NotPersonal(staff="saved_by reviewers signers"),
     "source_agreements": NotPersonal(),
     "staff_posts": NotPersonal(staff="account"),
     "standard_texts": NotPersonal(staff="changed_by"),

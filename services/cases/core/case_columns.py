@@ -3,6 +3,9 @@
 Two of its fields are read from its result, by functions of the database, and only for an approved case. A copy in
 `cases` could deadlock: an approval would have to lock the case whose licence it replaces, while a revocation of that
 case waits for the holder's licences.
+
+The revision of the rules for signatures is read with the case, so that an office without a rule needs no statement to
+find that out, and no process decides by an outdated rule.
 """
 
 from __future__ import annotations
@@ -14,13 +17,16 @@ from services.cases.rules.workflow.case import Case
 
 FIELDS: Final = tuple(field.name for field in fields(Case))
 _FUNCTIONS: Final = {"result_state": "result_state_of_case", "valid_until": "last_day_of_case"}
-STORED: Final = tuple(name for name in FIELDS if name not in _FUNCTIONS)
+_SIGNING_REVISION: Final = "signing_revision"
+STORED: Final = tuple(name for name in FIELDS if name not in (*_FUNCTIONS, _SIGNING_REVISION))
 """The fields that are columns of `cases`."""
 
 
 def select_field(name: str, table: str = "cases") -> str:
     if name in STORED:
         return f"{table}.{name}"
+    if name == _SIGNING_REVISION:
+        return f"signing_revision_of({table}.department)"
     return f"CASE WHEN {table}.decision = 'approved' THEN {_FUNCTIONS[name]}({table}.number) END"
 
 

@@ -199,6 +199,18 @@ CREATE FUNCTION result_state_of_case(text) RETURNS text
         );
     END $_$;
 
+CREATE FUNCTION signing_revision_of(text) RETURNS text
+    LANGUAGE plpgsql STABLE PARALLEL SAFE
+    AS $_$
+        BEGIN
+            RETURN (
+                SELECT revision FROM signing_rules
+                WHERE EXISTS (SELECT FROM signing_rules WHERE department = $1)
+                    OR EXISTS (SELECT FROM successors WHERE $1 IN (department, successor))
+                ORDER BY serial DESC LIMIT 1
+            );
+        END $_$;
+
 CREATE FUNCTION township_of_case(text) RETURNS text
     LANGUAGE sql STABLE COST 1 PARALLEL SAFE
     AS $_$ SELECT left(region, 9) FROM cases WHERE number = $1 AND is_for_township AND length(region) > 6 $_$;
@@ -507,6 +519,7 @@ CREATE TABLE cases (
     statutory_extension integer DEFAULT 0 NOT NULL,
     is_by_representative boolean DEFAULT false NOT NULL,
     held_until date,
+    signing_floor integer DEFAULT 1 NOT NULL,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1609,6 +1622,20 @@ CREATE TABLE shared_lists (
     entries jsonb NOT NULL
 );
 
+CREATE TABLE signing_rules (
+    serial integer NOT NULL,
+    revision text NOT NULL,
+    department text NOT NULL,
+    region text NOT NULL,
+    level smallint NOT NULL,
+    saved_at timestamp with time zone NOT NULL,
+    saved_by text NOT NULL,
+    reviewers jsonb NOT NULL,
+    signers jsonb NOT NULL,
+    services jsonb NOT NULL,
+    handovers jsonb NOT NULL
+);
+
 CREATE TABLE source_agreements (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     source text NOT NULL,
@@ -1801,7 +1828,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0184');
+INSERT INTO alembic_version VALUES ('0185');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2269,6 +2296,12 @@ ALTER TABLE ONLY service_additions
 ALTER TABLE ONLY shared_lists
     ADD CONSTRAINT shared_lists_pkey PRIMARY KEY (code);
 
+ALTER TABLE ONLY signing_rules
+    ADD CONSTRAINT signing_rules_pkey PRIMARY KEY (serial);
+
+ALTER TABLE ONLY signing_rules
+    ADD CONSTRAINT signing_rules_revision_key UNIQUE (revision);
+
 ALTER TABLE ONLY source_agreements
     ADD CONSTRAINT source_agreements_pkey PRIMARY KEY (id);
 
@@ -2552,6 +2585,8 @@ CREATE INDEX second_officer_of_department ON second_officer_requests USING btree
 CREATE INDEX second_officer_requests_plain_note ON second_officer_requests USING btree (id) WHERE (note <> ALL (ARRAY[''::text, '[encrypted]'::text]));
 
 CREATE UNIQUE INDEX second_officer_waiting ON second_officer_requests USING btree (number) WHERE (ended_at IS NULL);
+
+CREATE INDEX signing_rules_by_department ON signing_rules USING btree (department);
 
 CREATE INDEX standard_texts_of_department ON standard_texts USING btree (department);
 

@@ -79,7 +79,9 @@ def allow_encrypted_forms(session: Session) -> None:
         "CREATE TABLE case_forms (id uuid PRIMARY KEY, key text NOT NULL UNIQUE, content bytea, request bytea);"
         " CREATE TABLE case_texts (key text PRIMARY KEY, number text NOT NULL, content bytea);"
         " ALTER TABLE cases ALTER form DROP NOT NULL, ALTER request_digest SET DEFAULT '', ADD held_licence text,"
-        " ADD promised_extension integer NOT NULL DEFAULT 0, ADD statutory_extension integer NOT NULL DEFAULT 0"
+        " ADD promised_extension integer NOT NULL DEFAULT 0, ADD statutory_extension integer NOT NULL DEFAULT 0,"
+        " ADD signing_floor integer NOT NULL DEFAULT 1;"
+        " CREATE FUNCTION signing_revision_of(text) RETURNS text LANGUAGE sql AS 'SELECT NULL'"
     )
     (file,) = (_SERVICES / "cases" / "migrations" / "versions").glob("????_results_of_cases.py")
     session.exec_driver_sql(import_module(f"services.cases.migrations.versions.{file.stem}").FUNCTIONS)
