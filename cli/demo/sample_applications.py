@@ -97,6 +97,8 @@ def fill_in_draft(draft: ResultDraft) -> dict[str, Any]:
         edits["payment"] = {"amount": _AMOUNT, "period": "once"}
     if draft["asks"]["concerned"] == "required" and not draft["proposed"]["concerned"]:
         edits["concerns_nobody"] = True
+    if "subject" in draft and draft["asks"]["granted_line"] != "no":
+        edits["granted_line"] = draft["subject"]["words"] or draft["item_name"]["zh-Hans"]
     return edits
 
 

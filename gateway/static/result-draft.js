@@ -49,6 +49,20 @@
     });
   }
 
+  // The applicant's words join what the line has already, which may restrict a licence.
+  const useWords = document.getElementById("result-use-words");
+  if (useWords) {
+    const line = document.getElementById(useWords.dataset.input);
+    const words = document.getElementById("result-subject-words").textContent.trim().replace(/\s+/g, " ");
+    useWords.hidden = false;
+    useWords.querySelector("button").addEventListener("click", () => {
+      if (!line.value.includes(words)) line.value = [line.value.trim(), words].filter(Boolean).join(" ");
+      document.querySelector("[name='result.no_subject']").checked = false;
+      line.dispatchEvent(new Event("input", { bubbles: true }));
+      line.focus();
+    });
+  }
+
   // a last day that is entered takes the place of the line about validity
   const lastDay = document.getElementById("result.valid_until");
   const validity = document.getElementById("result-validity");

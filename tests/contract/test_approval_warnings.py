@@ -3,7 +3,7 @@
 from tests.support.checks.warning_kinds import list_declared
 
 KINDS = {
-    "above-balance", "disputed", "document-missing", "effect-proposed",
+    "above-balance", "disputed", "document-missing", "effect-proposed", "no-subject",
     "cancelled-before", "dead-applicant", "deemed-renewed", "deregistered", "earlier-case", "employee",
     "extends-licence", "form-missing", "granted-before", "history-unknown", "holds-licence", "late-renewal",
     "listed-name", "member-as-holder", "negative", "no-change", "no-holder", "not-listed", "not-passed", "not-recorded",

@@ -120,7 +120,7 @@ def _complete_draft(journey: Journey) -> dict[str, list[str]]:
     if journey.combination.service.name == "enquiry":
         journey.granted_line = "档案记载锅炉两台"
         shown["result.granted_line"] = [journey.granted_line]
-    ticks = ("result.checked", "result.no_sum", "result.concerns_nobody")
+    ticks = ("result.checked", "result.no_sum", "result.concerns_nobody", "result.no_subject")
     return shown | {name: ["1"] for name in ticks if name in form.fields}
 
 

@@ -60,6 +60,13 @@ class DraftBalance(TypedDict):
     """when the register has stated it. It may have changed since"""
 
 
+class DraftSubject(TypedDict):
+    pointer: str
+    """the member of the approval that takes the line: `/granted/licence_particulars` or `/result/granted_line`"""
+    words: str | None
+    """what the applicant has written. Offer it to the officer, and never send it unread"""
+
+
 class EditableValue(TypedDict):
     name: str
     question: dict[str, Any]
@@ -118,6 +125,8 @@ class ResultDraft(TypedDict):
     """the id of the file that is printed on the certificate"""
     balance: NotRequired[DraftBalance]
     """the balance in the applicant's record, with which the officer compares the payment"""
+    subject: NotRequired[DraftSubject]
+    """present if the officer must state what the result is about, or confirm the warning `no-subject`"""
 
 
 class TypedInput(TypedDict):

@@ -33,6 +33,11 @@ class DraftBalance(BaseModel):
     """The balance in the applicant's record, in yuan."""
 
 
+@describes(result_drafts.DraftSubject)
+class DraftSubject(BaseModel):
+    """The line that says what a result is about, such as a site, a product or a flat."""
+
+
 @describes(result_drafts.DraftAccount)
 class DraftAccount(BaseModel): ...
 

@@ -18,6 +18,7 @@ from gateway.questions.answer_text import granted_in_words
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, text_in
 from onehall.contracts import typed
+from onehall.contracts.approval_warnings import NO_SUBJECT
 from onehall.contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
 from onehall.contracts.questions.form import FiledApplication, Form
 from onehall.contracts.questions.question import questions_of
@@ -128,7 +129,12 @@ def names_in(posted: FormData) -> list[str]:
 
 
 def has_field_errors(errors: Iterable[Fault]) -> bool:
-    return any(field_error["pointer"].startswith((_POINTER, "/result/")) for field_error in errors)
+    """The draft also asks for a missing subject, although that is a warning."""
+    return any(error["pointer"].startswith((_POINTER, "/result/")) or is_no_subject(error) for error in errors)
+
+
+def is_no_subject(error: Fault) -> bool:
+    return error["rule"] == "confirm" and error["value"] == NO_SUBJECT
 
 
 async def just_granted(page: Page) -> tuple[str, list[tuple[str, str]]] | None:

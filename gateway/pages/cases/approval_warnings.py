@@ -8,7 +8,8 @@ from starlette.datastructures import FormData
 from starlette.responses import Response
 
 from chassis.domain.responses.case_file import CaseFile
-from gateway.pages.cases import licence_warnings
+from gateway.pages.cases import licence_warnings, result_subject
+from gateway.pages.cases.result_edits import NO_SUBJECT_TICK
 from gateway.pages.cases.warning_details import describe_warnings
 from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, render_confirmation
 from gateway.web.page import Page, text_in
@@ -25,6 +26,7 @@ from onehall.contracts.approval_warnings import (
     MEMBER_AS_HOLDER,
     NEED_REASON,
     NO_HOLDER,
+    NO_SUBJECT,
     NOT_LISTED,
     NOT_PASSED,
     NOT_RECORDED,
@@ -73,7 +75,10 @@ def mark_shown(file: CaseFile) -> tuple[str, str]:
 
 
 def read_confirmed(posted: FormData) -> dict[str, object]:
-    details: dict[str, object] = {"confirmed": [*text_in(posted, _SHOWN).split(), *_list_confirmed(posted)]}
+    confirmed = [*text_in(posted, _SHOWN).split(), *_list_confirmed(posted)]
+    if NO_SUBJECT_TICK in posted:
+        confirmed.append(NO_SUBJECT)
+    details: dict[str, object] = {"confirmed": confirmed}
     if reason := text_in(posted, REASON):
         details[REASON] = reason
     return details
@@ -99,6 +104,8 @@ def list_kept_fields(posted: FormData) -> list[tuple[str, str]]:
 
 def list_warnings(error: InvalidInput, posted: FormData) -> list[str]:
     """Return what is still to be confirmed. A confirmation without a valid reason is asked again."""
+    if result_subject.is_refused(error.faults):
+        return []
     if any(fault["pointer"] == f"/{REASON}" for fault in error.faults):
         return sorted(NEED_REASON.intersection(_list_confirmed(posted)))
     return [fault["value"] for fault in error.faults if (fault["pointer"], fault["rule"]) == (POINTER, "confirm")]

@@ -21,6 +21,7 @@ from gateway.pages.cases import (
     withholding,
 )
 from gateway.pages.cases.result_edits import PREFIX, VALUE_PREFIX
+from gateway.pages.cases.result_subject import ShownSubject, describe_subject
 from gateway.pages.forms.fields import Field, Section, as_posted, build_field, value_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.printing.certificates.template_context import describe_annex, describe_validity
@@ -68,6 +69,7 @@ class ShownDraft:
     hidden_fields: list[tuple[str, str]]
     may_request_account: bool
     withholding: withholding.Question | None
+    subject: ShownSubject | None
     balance: str = ""
     max_line: int = MAX_LINE
 
@@ -81,10 +83,12 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
     inputs = _fill_inputs(draft, prefilled, posted)
     of_result = [fault for fault in faults if fault["pointer"].startswith((_POINTER, withholding.POINTER))]
     errors = {_find_input(fault, prefilled): describe_error(fault, translate) for fault in of_result}
+    subject = describe_subject(draft, inputs, faults, translate)
+    if subject and subject.error and subject.input.startswith(PREFIX):
+        errors.setdefault(subject.input, subject.error)
     before = {field["name"]: answer_in_words(field, translate) for field in draft["before"]}
-    granted = approval_fields.form_of(
-        file, inputs if posted else posted, translate, [fault for fault in faults if fault not in of_result]
-    )
+    of_granted = [fault for fault in faults if fault not in of_result and fault["rule"] != "confirm"]
+    granted = approval_fields.form_of(file, inputs if posted else posted, translate, of_granted)
     typed = {name: str(value) for name, value in inputs.items() if name.startswith(PREFIX)}
     asked = {name: asking for name, asking in draft["asks"].items() if asking != "no"}
     if asked.get("concerned") == "folded" and _needs_person_or_nobody(faults, typed):
@@ -101,9 +105,10 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
     return ShownDraft(
         withholding=withholding.OF_DRAFT.ask(file, posted, translate, errors.get("withholding", "")),
         sent=draft,
+        subject=subject,
         balance=f"{Decimal(draft['balance']['amount']):,.2f}" if "balance" in draft else "",
         rows=_list_rows(draft, before, _build_value_fields(draft, inputs, errors, translate), translate),
-        granted=_add_differences(draft, granted, before, translate),
+        granted=_require_subject(_add_differences(draft, granted, before, translate), subject),
         annex=describe_annex(draft, translate),
         validity=_describe_validity(draft, granted, translate),
         notes=_describe_notes(file, translate),
@@ -227,6 +232,16 @@ def _add_differences(
         source = translate("result-draft.before", value=old[field.name]) if field.name in old else ""
         is_needed = draft["describes_change"] and field.name == approval_fields.PREFIX + LICENCE_PARTICULARS
         fields.append(replace(field, source=source, is_required=field.is_required or is_needed))
+    return replace(granted, sections=(Section("", tuple(fields)),))
+
+
+def _require_subject(granted: FilledForm, subject: ShownSubject | None) -> FilledForm:
+    fields = []
+    for field in granted.sections[0].fields:
+        if subject and field.name == subject.input:
+            fields.append(replace(field, is_required=True, fault=field.fault or subject.error))
+        else:
+            fields.append(field)
     return replace(granted, sections=(Section("", tuple(fields)),))
 
 

@@ -22,6 +22,9 @@ VALUE_PREFIX: Final = "result.values."
 STANDARD_TEXT: Final = "result.standard_text"
 
 FLAGS: Final = ("no_sum", "concerns_nobody", "checked")
+NO_SUBJECT_TICK: Final = "result.no_subject"
+"""It is no member of `result`, but confirms a warning."""
+TICKS: Final = (*(PREFIX + name for name in FLAGS), NO_SUBJECT_TICK)
 GROUPS: Final = {"payment": ("amount", "period", "first_month", "last_month"), "concerned": ("name", "id_number")}
 
 

@@ -86,7 +86,7 @@ def _read_entries(posted: FormData) -> TypedEntries:
         inputs[name] = TypedInput(texts=texts, replaces=_mark_correctable(name, marks))
     if text_in(posted, result_edits.STANDARD_TEXT):
         inputs[_LINE] = TypedInput(texts=[result_edits.read_line(posted)], replaces="")
-    ticks = [PREFIX + name for name in result_edits.FLAGS if PREFIX + name in posted]
+    ticks = [name for name in result_edits.TICKS if name in posted]
     return TypedEntries(digest=text_in(posted, result_edits.DIGEST), inputs=inputs, ticks=ticks)
 
 

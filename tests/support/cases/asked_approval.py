@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from chassis.util import clock
 from onehall.contracts.actors import Actor
+from onehall.contracts.approval_warnings import NO_SUBJECT
 from onehall.contracts.errors import InvalidInput
 from services.cases.core.store import load_case
 from services.cases.documents.attachments.begin_upload import begin_attachment
@@ -15,8 +16,8 @@ from tests.support.factories.id_numbers import new_credit_code
 _TICKS = {"amountOrNoSum": "no_sum", "personOrNobody": "concerns_nobody", "draftChecked": "checked"}
 _LAST_DAY = "2099-12-31"
 
-ROUTINE = ("printed", *_TICKS)
-"""The photo and the draft's ticks. They confirm no warning, and grant nothing."""
+ROUTINE = ("printed", NO_SUBJECT, *_TICKS)
+"""The photo and the draft's ticks. They confirm no other warning, and grant nothing."""
 EVERYTHING = (*ROUTINE, "confirm", "required", "choose", "shorter", "withholdingNeeded")
 
 
@@ -82,6 +83,12 @@ class AskedApproval:
         file = self._call("get_case_file", self.number)
         field = file["item"]["result"]["granted"]["properties"][name]
         self.details.setdefault("granted", {})[name] = file.get("granted_before", {}).get(name) or _make_value(field)
+
+
+def tick_no_subject(details):
+    """The tick costs no further call, and has no effect on a result that states its subject or needs none."""
+    details = details or {}
+    return details | {"confirmed": [*(details.get("confirmed") or ()), NO_SUBJECT]}
 
 
 def hand_in_photo(tx, number, document="photo"):

@@ -21,12 +21,13 @@ from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from chassis.util import clock
 from onehall.contracts.actors import Actor
+from onehall.contracts.approval_warnings import NO_SUBJECT
 from services.cases.catalogue.cache import load as load_catalogue
 from services.cases.catalogue.source import publishing
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.core.handling import deadline_timers
 from services.cases.service import CasesService
-from tests.support.cases.asked_approval import EVERYTHING, ROUTINE, AskedApproval
+from tests.support.cases.asked_approval import EVERYTHING, ROUTINE, AskedApproval, tick_no_subject
 from tests.support.cases.city import Replica, make_settings
 from tests.support.cases.staff_actions import send_as_staff
 from tests.support.cases.transactions import ID_NUMBER, SHIPPED, opened, transaction
@@ -124,8 +125,13 @@ class Driver:
         sent = options.pop("details")
         call = partial(self.call, "act_on_case", number, action, **options, actor=actor or self.officer, at=at)
 
+        def send_once(details):
+            if action.endswith("approve") and NO_SUBJECT in self.supplies:
+                details = tick_no_subject(details)
+            return call(details=details)
+
         def send(details):
-            return send_as_staff(lambda answered: call(details=answered), details)
+            return send_as_staff(send_once, details)
 
         has_own_result = "result" in (sent or {}) and self.supplies != EVERYTHING
         if not action.endswith("approve") or has_own_result:

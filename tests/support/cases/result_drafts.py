@@ -5,6 +5,7 @@ import uuid
 from gateway.i18n import CATALOGUES
 from gateway.printing.certificates.template_context import template_data
 from onehall.contracts.actors import Actor
+from onehall.contracts.approval_warnings import NO_SUBJECT
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
@@ -63,6 +64,8 @@ class Office(Hall):
     def press(self, number, typed=(), page=None):
         """Approve on the page. The status is 303 if that has worked."""
         fields = PageForm((page or self.open(number)).text, "acts").fields
+        if NO_SUBJECT in self.supplies:
+            fields["result.no_subject"] = "1"
         posted = fields | dict(typed) | {"action": "accept_and_approve"}
         return self.client.post(f"/cases/{number}/actions", data=posted, headers=CHINESE)
 

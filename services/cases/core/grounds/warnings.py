@@ -15,6 +15,7 @@ PRINTED: Final = frozenset(
         warnings.EMPLOYEE,
         warnings.MEMBER_AS_HOLDER,
         warnings.NO_HOLDER,
+        warnings.NO_SUBJECT,
         warnings.UNKNOWN_VALUE,
         warnings.UNKNOWN_LIMIT,
         warnings.PERIOD_OVER,

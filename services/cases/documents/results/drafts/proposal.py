@@ -14,7 +14,7 @@ from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, views
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
-from services.cases.documents.results.drafts import reopened, stated_values
+from services.cases.documents.results.drafts import reopened, stated_values, subject
 from services.cases.documents.results.licences.on_paper import ENDED_NUMBER
 
 
@@ -42,19 +42,21 @@ def add_photo(digest: str, photo: str) -> str:
 def list_asked(tx: Transaction, draft: Draft) -> AskedEntries:
     return AskedEntries(
         concerned=_ask_concerned(tx, draft.basis),
-        granted_line=_ask_line(draft),
+        granted_line=_ask_line(tx, draft),
         payment=_ask_payment(tx, draft),
         valid_until=_ask_last_day(draft),
     )
 
 
-def _ask_line(draft: Draft) -> Asking:
+def _ask_line(tx: Transaction, draft: Draft) -> Asking:
     basis = draft.basis
     granted = basis.plan.granted
     if basis.is_answer or (draft.entries.edits and draft.entries.edits.granted_line):
         return "open"
     if LICENCE_PARTICULARS in granted:
         return "no"
+    if subject.is_required(tx, draft):
+        return "open"
     is_bare = basis.item.is_generated and not (granted or basis.may_pay or basis.approval.licence)
     return "open" if is_bare or basis.describes_change else "folded"
 

@@ -14,7 +14,7 @@ from services.cases.documents.results import holder, stated_details, views
 from services.cases.documents.results.access import issuer_in
 from services.cases.documents.results.composition import Draft, find_grounds, without_edits
 from services.cases.documents.results.domain import Content
-from services.cases.documents.results.drafts import proposal, review, stated_values
+from services.cases.documents.results.drafts import proposal, review, stated_values, subject
 from services.cases.documents.results.edits import Edits
 from services.cases.documents.results.licences.values import find_day_fields
 
@@ -33,7 +33,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
     granted = basis.plan.granted
     edits = draft.entries.edits or Edits()
     default_until = without_edits(tx, draft).result.valid_until if edits.valid_until else result.valid_until
-    return responses.ResultDraft(
+    described = responses.ResultDraft(
         digest=proposal.make_digest(draft),
         form=result.form,
         name=public["name"],
@@ -84,6 +84,9 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
         ),
         public_titles=[field["title"] for field in public["fields"]],
     )
+    if subject.is_required(tx, draft):
+        described["subject"] = subject.describe_subject(draft)
+    return described
 
 
 def _add_blanks(draft: Draft, content: Content) -> Content:

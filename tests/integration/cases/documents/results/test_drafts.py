@@ -64,7 +64,7 @@ def get_stall(office):
     return number
 
 
-def test_a_plain_decision_is_one_press_and_prints_its_situation(office):
+def test_a_plain_decision_prints_its_situation(office):
     number = office.apply("plain", situation="illness")
     assert office.draft(number)["asks"]["granted_line"] == "open"
     assert office.press(number).status_code == 303
