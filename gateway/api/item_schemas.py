@@ -199,6 +199,9 @@ class ItemResult(BaseModel):
     photo_is_added: bool | None = Field(
         default=None, description="whether a department has added the photo to the guide"
     )
+    is_about_applicant_only: bool | None = Field(
+        default=None, description="whether the service concerns only the applicant, so that nobody states a subject"
+    )
     name_is_title: bool | None = Field(default=None, description="whether the approving decision bears this `name`")
     granted: Granted | None = None
     complete: bool | None = Field(

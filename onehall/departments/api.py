@@ -262,6 +262,8 @@ class ItemResult(TypedDict):
     """the code of the document whose photo it shows"""
     photo_is_added: NotRequired[bool | None]
     """whether a department has added the photo to the guide"""
+    is_about_applicant_only: NotRequired[bool | None]
+    """whether the service concerns only the applicant, so that nobody states a subject"""
     name_is_title: NotRequired[bool | None]
     """whether the approving decision bears this `name`"""
     granted: NotRequired[Granted | None]

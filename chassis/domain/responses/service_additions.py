@@ -8,6 +8,7 @@ KEPT_FORM: Final = "kept"
 """Stands for the service's own copy of a ready-made form."""
 MAX_MATERIALS: Final = 10
 """How many materials one RPC changes. Each may be in many districts."""
+MAX_HINT: Final = 200
 
 Replacement = Literal["upload", "online", "signed"]
 """A form is uploaded, or the online application stands for it, or its print is signed and uploaded."""
@@ -25,6 +26,11 @@ class Choices(TypedDict):
     by_post: bool
     relations: list[str]
     other_effect: str
+    subject_hint: str
+    is_about_applicant_only: bool
+    optional: list[str]
+    alternatives: list[list[str]]
+    """The groups of materials of which one is enough."""
 
 
 class FormEntry(TypedDict):
@@ -73,6 +79,12 @@ class ServiceAdditions(TypedDict):
     photos: dict[str, LanguageText]
     other_effects: list[str]
     has_own_relations: bool
+    needs_subject: bool
+    """The officer states a subject, unless the service concerns only the applicant."""
+    usual_hint: LanguageText | None
+    """The standard hint of the question about the subject, if applicants are asked it."""
+    adjustable: dict[str, LanguageText]
+    """The materials that can become optional or join a group."""
 
 
 class Refusal(TypedDict):

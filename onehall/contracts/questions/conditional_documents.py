@@ -13,6 +13,8 @@ from onehall.contracts.questions.form import ApplicableDocument, Document, Form
 
 QUESTION: Final = "situation"
 TITLE: Final = {"zh-Hans": "办理情形", "zh-Hant": "辦理情形", "en": "Your situation"}
+INDEPENDENT: Final = "x-independent"
+"""The keyword of an added question that API clients may omit even if they answer other added ones."""
 
 
 def has_conditions(item: Mapping[str, Any]) -> bool:
@@ -45,6 +47,7 @@ def resolve(item: dict[str, Any], answers: Mapping[str, Any], also: Collection[s
     if item.get("result", {}).get("photo_is_added"):
         # The approval may need it, whatever the answers are.
         also = {*also, item["result"]["photo"]}
+    also = {*also, *_list_unchosen(form, answers)}
     applicable = {each.code: each.described for each in form.documents_for(answers)}
     others = [
         each.described | {"required": False, "may_be_declared": False}
@@ -65,6 +68,17 @@ def unresolved(item: dict[str, Any]) -> dict[str, Any]:
 
 def all_documents(resolved: Mapping[str, Any]) -> list[dict[str, Any]]:
     return [*resolved.get("documents", ()), *resolved.get("other_documents", ())]
+
+
+def _list_unchosen(form: Form, answers: Mapping[str, Any]) -> list[str]:
+    """Return the alternatives among which nobody has chosen. A client that does not know the question uploads any."""
+    independent = [name for name, question in form.questions.items() if question.schema.get(INDEPENDENT)]
+    unanswered = {name for name in independent if answers.get(name) is None}
+    waiting = [document for document in form.documents if not unanswered.isdisjoint(document.asked_if.names)]
+    if not waiting:
+        return []
+    unanswered &= {answer.key for answer in form.walk(answers) if answer.is_asked}
+    return [document.code for document in waiting if not unanswered.isdisjoint(document.asked_if.names)]
 
 
 def _instances(document: Document, form: Form, answers: Mapping[str, Any]) -> list[ApplicableDocument]:

@@ -83,9 +83,9 @@ def act_on_case(
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     item = tx.item(case.item, case.item_version)
     form = _with_licence_choice(tx, item, case, _unmasked(tx, item, case, form))
-    knows_forms = bool(parsed.confirmations) or tx.actor.is_page
-    if item.has_omissible_questions and isinstance(form, dict) and not knows_forms:
-        form = online_forms.keep_unknown_answers(item.form, store.load_form(tx, number), form)
+    if item.has_omissible_questions and isinstance(form, dict) and not tx.actor.is_page:
+        filed = store.load_form(tx, number)
+        form = online_forms.keep_unknown_answers(item.form, filed, form, parsed.confirmations or ())
     assignable_officers.remember(tx)
     rule = require_action(tx.actor, case, action)
     if "missing" not in rule.details:

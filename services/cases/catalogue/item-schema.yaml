@@ -367,6 +367,8 @@ properties:
       photo: {$ref: "#/$defs/code"}
       # a department has added the photo to an imported guide, so API clients can approve without it
       photo_is_added: {type: boolean}
+      # the imported service concerns nothing but the applicant, so nobody states a subject
+      is_about_applicant_only: {type: boolean}
       # the approving decision is itself the result, so it bears the result's name. Never set it for a licence on paper
       name_is_title: {type: boolean}
       # of these: a newer certificate takes the place of the holder's earlier ones that state the same there. Without
@@ -724,6 +726,8 @@ $defs:
       x-shown-by: {type: string}
       # a department has added it to an imported guide, so it is required only on pages
       x-added: {type: boolean}
+      # of an added question: API clients may omit it even if they answer other added ones
+      x-independent: {type: boolean}
       # the payment that the officer enters may not exceed this answer
       x-limits-payment: {type: boolean}
       # the table that has replaced this text: pages no longer ask it, and API clients may send either

@@ -47,6 +47,8 @@ class ItemResult:
     """What a payment is made only once for. None if no editor has declared it."""
     benefit: str | None = None
     """Services that name the same benefit count their payments together."""
+    is_about_applicant_only: bool = False
+    """Whether a supervisor has declared that the imported service has no subject to state."""
 
     @classmethod
     def of(cls, described: Mapping[str, Any]) -> ItemResult:
@@ -66,6 +68,7 @@ class ItemResult:
             record_type=described.get("record_type"),
             once_per=described.get("once_per"),
             benefit=described.get("benefit"),
+            is_about_applicant_only=described.get("is_about_applicant_only", False),
         )
 
     @property

@@ -43,7 +43,7 @@ _CHANGES_NO_FORM: Final = (
 """Fields that change nothing for somebody who has begun an application. They help to find an item or to understand it,
 or are for staff."""
 
-_OF_THE_DECISION: Final = ("granted", "complete", "labels", "once_per", "benefit")
+_OF_THE_DECISION: Final = ("granted", "complete", "labels", "once_per", "benefit", "is_about_applicant_only")
 """Parts of `result` that only concern who decides, or the wording of the document."""
 
 

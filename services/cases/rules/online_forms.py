@@ -12,6 +12,7 @@ from typing import Any, Final
 from chassis.domain.question_kinds import REPLACED_BY
 from onehall.contracts.actors import Actor
 from onehall.contracts.questions import Document, Form
+from onehall.contracts.questions.conditional_documents import INDEPENDENT
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.states import COUNTER
 
@@ -27,6 +28,10 @@ def may_confirm(actor: Actor, assurance: int) -> bool:
 
 def list_added(form: Form) -> set[str]:
     return {name for name, question in form.questions.items() if question.schema.get(ADDED)}
+
+
+def list_independent(form: Form) -> set[str]:
+    return {name for name, question in form.questions.items() if question.schema.get(INDEPENDENT)}
 
 
 def list_unknown_additions(form: Form, answers: object, actor: Actor) -> set[str]:
@@ -67,13 +72,14 @@ def is_printed_from(document: Document, form: Form, answers: Mapping[str, Any], 
 
 def list_omissible(form: Form, answers: object, confirmed: Collection[str] = ()) -> set[str]:
     """Return the questions that are not required, because their form is handed in on the blank, because none of the
-    added ones is answered, or because the text that they have replaced is."""
+    added ones is answered, or because the text that they have replaced is. Independent ones count each for itself."""
     if not isinstance(answers, dict):
         return set()
     names = list_questions(form)
-    added = list_added(form)
+    added = list_added(form) - list_independent(form)
     if _has_typed_answer(added, form, answers):
         names -= added - _list_replacements(form, answers)
+    names -= _list_known_independent(form, answers)
     for document in form.documents if names else ():
         if document.is_filled_online and (document.code in confirmed or is_answered(document, form, answers)):
             names -= set(document.questions)
@@ -96,11 +102,24 @@ def list_unread(
     return unread
 
 
-def keep_unknown_answers(form: Form, filed: Mapping[str, Any], sent: dict[str, Any]) -> dict[str, Any]:
-    """A client that does not know a form's questions must not erase their answers with its correction."""
-    kept = {name: filed[name] for name in list_omissible(form, sent) if name in filed and name not in sent}
+def keep_unknown_answers(
+    form: Form, filed: Mapping[str, Any], sent: dict[str, Any], confirmed: Collection[str] = ()
+) -> dict[str, Any]:
+    """A client that does not know a form's questions must not erase their answers with its correction. One that
+    confirms a form knows the forms, but perhaps not the independent questions."""
+    unknown = list_omissible(form, sent)
+    if confirmed:
+        unknown &= list_independent(form)
+    kept = {name: filed[name] for name in unknown if name in filed and name not in sent}
     asked = form.asked(sent | kept) if kept else {}
     return sent | {name: asked[name] for name in kept if name in asked}
+
+
+def _list_known_independent(form: Form, answers: Mapping[str, Any]) -> set[str]:
+    """Whoever answers an independent question also knows those that follow from their answer."""
+    independent = list_independent(form)
+    answered = {name for name in independent if answers.get(name) is not None}
+    return answered | {name for name in independent if not answered.isdisjoint(form.questions[name].asked_if.names)}
 
 
 def _list_replacements(form: Form, answers: Mapping[str, Any]) -> set[str]:

@@ -1,5 +1,6 @@
 """A department that confirms additions to its imported guides on the real pages, and decides their cases."""
 
+import json
 import uuid
 from dataclasses import replace
 
@@ -9,6 +10,7 @@ from onehall.contracts.actors import Actor
 from tests.support.cases.linking import SUPERVISOR, LinkDriver
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
+from tests.support.servers.command_line import call_command
 
 URL = "/department/additions"
 API_OFFICER = replace(SUPERVISOR, client="back-office")
@@ -40,6 +42,22 @@ class Department(LinkDriver):
     def confirm(self, code, form=None, **fields):
         response = self.send(f"/{code}", self.read_form(code, form) | fields)
         assert response.status_code == 303, response.text.partition("govuk-error-summary")[2][:600]
+
+    def list_suggestions(self):
+        rows = self.call("list_department_items", actor=self.officer)["items"]
+        return {row["code"]: list(row.get("suggestions", ())) for row in rows}
+
+    def run_catalogue(self, *arguments):
+        environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": self.database.url}
+        status, output, errors = call_command(environment, "catalogue", *map(str, arguments))
+        assert status == 0, errors
+        return output + errors
+
+    def publish_bundle(self, folder, code, *parts):
+        source = {"code": code, "name": f"{code}一件事", "summary": "一次办", "department": "agriculture"}
+        source |= {"region": "511602", "parts": [{"item": part} for part in parts]}
+        (folder / f"{code}.yaml").write_text(json.dumps(source, ensure_ascii=False), "utf-8")
+        self.run_catalogue("publish", folder / f"{code}.yaml")
 
     def become_citizen(self, client="web"):
         """Go on as a new citizen, and return the answers about them."""

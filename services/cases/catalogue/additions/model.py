@@ -61,6 +61,18 @@ class Additions:
     relations: list[str] = field(default_factory=list)
     other_effect: str = ""
     """What an approval does under "none of these", if the listed situations differ in that."""
+    subject_hint: str = ""
+    """The department's own hint for the question about the subject."""
+    is_about_applicant_only: bool = False
+    """Then neither the applicant nor the officer states a subject."""
+    optional: list[str] = field(default_factory=list)
+    """The materials that only the guide demands."""
+    alternatives: list[list[str]] = field(default_factory=list)
+    """The groups of materials of which one is enough."""
+
+    def list_adjusted(self) -> list[str]:
+        """Return the materials that are optional or in a group."""
+        return [*self.optional, *(code for group in self.alternatives for code in group)]
 
     @classmethod
     def parse(cls, stored: Mapping[str, Any]) -> Additions:

@@ -43,6 +43,14 @@ _ALWAYS: Final = re.compile(
         )
     )
 )
+_BRACKETS: Final = re.compile(r"\([^()]*\)")
+_LONG_CONDITION: Final = re.compile(
+    rf"^([^;。]+?)[的者时](?:,(?:还|另)?[需须应]?|还?[需须应])[当要]?(?:同时)?{_HAND_IN}(?!的)[^;]+;?$"
+)
+"""Matches 已经生育…，未办理…的，还需提交…, once the brackets are removed."""
+_DOCUMENT: Final = re.compile("[证书表件簿图函卡票]|[材资]料|[执护]照|照片|单(?!位)|报告|协议|合同|方案|记录|说明|章程")
+_HAVING: Final = re.compile("^(?:已经?|尚?未能?|没有|无法|不能)(?:取得|办理|领取|持有|提[供交]|签订)(?![^,]*的)")
+"""A clause that begins like this is a condition, although it names a document."""
 _CASES: Final = re.compile(rf"(?:^|\()((?:(?:{_REPLACEMENT})[、或/]?)+)(?:的|(?:需要)?\)$|(?<=、)[^()]*\)$)")
 """Matches 换发的… and …（换发、补发）."""
 _GROUP: Final = re.compile(
@@ -62,7 +70,7 @@ def is_conditional(material: str, service: str) -> bool:
     """`service` is the name of the service and of the situation. What they are about is true of all who apply."""
     name = re.sub("[《》]", "", word(material))
     service = word(service)
-    if _ALWAYS.search(name):
+    if _ALWAYS.search(name) or _begins_with_condition(name):
         return True
     may_be_first = not _CHANGES.search(service) or bool(_FIRST.search(service))
     if cases := _CASES.search(name):
@@ -77,3 +85,14 @@ def is_conditional(material: str, service: str) -> bool:
     if careers := _CAREER.findall(name):
         return not any(career in service for career in careers)
     return False
+
+
+def _begins_with_condition(name: str) -> bool:
+    """A name that begins with a document, and only then adds a condition, demands that document of everybody."""
+    found = _LONG_CONDITION.search(_BRACKETS.sub("", name))
+    if found is None:
+        return False
+    clauses = found[1].split(",")[:-1]
+    if beginning := re.match(r"([^(),]+)\([^()]*\)(?![的或、者时])", name):
+        clauses.append(beginning[1])
+    return not any(_DOCUMENT.search(clause) and not _HAVING.search(clause) for clause in clauses)

@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from onehall.contracts.questions import kind_of
+from onehall.contracts.questions.conditional_documents import INDEPENDENT
 from services.cases.catalogue.applicant_facts import MARK, SOMEBODY_ELSE
 from services.cases.catalogue.joint_form.renaming import PARTNERS
 
@@ -38,6 +39,9 @@ _SAME: Final = (
 def facts_of(item: Schema, name: str) -> set[tuple[str, ...]]:
     """Return keys for what a question asks. Two questions with a common key ask the same."""
     field = item["form"]["properties"][name]
+    if field.get(INDEPENDENT):
+        # every imported service asks for its own subject in the same words
+        return set()
     facts: set[tuple[str, ...]] = {
         ("person", role, fact)
         for role, person in item.get("persons", {}).items()

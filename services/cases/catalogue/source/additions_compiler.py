@@ -11,6 +11,7 @@ from typing import Any
 
 from chassis.domain.responses.item_editing import MAX_DOCUMENTS, Source
 from onehall.contracts.files import PICTURES
+from onehall.contracts.questions.conditional_documents import INDEPENDENT
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.additions.model import ADDED_PHOTO, NO_ADDITIONS, Additions, ReadyForm
 from services.cases.catalogue.document_kinds import shipped_types
@@ -18,10 +19,12 @@ from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.links.model import Links
 from services.cases.catalogue.no_situation import EXPLANATION, NO_SITUATION_CODE, lacks_no_situation
 from services.cases.catalogue.record_rules import TYPE_PREFIX
+from services.cases.catalogue.source.alternatives_compiler import compile_group, count_most_together, list_demanded
 from services.cases.catalogue.source.document_compiler import in_long_form
 from services.cases.catalogue.source.paper_form_compiler import MergedForms, find_refusal, list_situations
 from services.cases.catalogue.source.question_compiler import STATED_FACTS, list_holder, list_sections
 from services.cases.catalogue.source.shorthands import Questions, expand
+from services.cases.catalogue.subject_question import APPLICATION_TEXT
 from services.cases.rules.online_forms import ADDED
 
 
@@ -39,12 +42,28 @@ def list_differing_effects(source: Source) -> list[str]:
     return list(dict.fromkeys([result["effect"], *result["situation_effects"].values()]))
 
 
-def list_lapsed(source: Source, additions: Additions) -> list[str]:
-    """Return the chosen materials that an import has renamed, removed or made unfit."""
+def list_lapsed(source: Source, additions: Additions, filled_online: Collection[str] = ()) -> list[str]:
+    """Return the chosen materials that an import has renamed, removed or made unfit, and the rest of their groups."""
     lapsed = [code for code in additions.replaced if find_refusal(source, code)]
     if additions.photo not in ("", ADDED_PHOTO, *source.get("documents", ())):
         lapsed.append(additions.photo)
+    uploads = set(source.get("documents", ()) if takes_additions(source) else ()).difference(filled_online)
+    lapsed += [code for code in additions.optional if code not in uploads]
+    for group in additions.alternatives:
+        if not _is_intact(source, group, filled_online):
+            lapsed += group
     return lapsed
+
+
+def _is_intact(source: Source, group: list[str], taken: Collection[str]) -> bool:
+    """An automatic approval must not pass because an applicant has chosen "none of these", or nothing."""
+    if "automatic" in source or not takes_additions(source):
+        return False
+    return set(list_demanded(source)).difference(taken).issuperset(group) and count_most_together(source, group) > 1
+
+
+def mark_independent(question: Mapping[str, Any]) -> dict[str, Any]:
+    return {**question, "schema": {ADDED: True, INDEPENDENT: True}}
 
 
 def merge_additions(source: Source, links: Links, forms: MergedForms) -> Source:
@@ -80,6 +99,10 @@ class _Merger:
             self._source.setdefault("relations", additions.relations)
         if lacks_no_situation(self._source):
             self._add_no_situation()
+        self._make_optional()
+        self._add_alternatives()
+        if additions.is_about_applicant_only:
+            self._result["is_about_applicant_only"] = True
         if self._forms.documents:
             self._source.setdefault("documents", {})
         return self._source | {"result": self._result}
@@ -159,7 +182,7 @@ class _Merger:
                 replaced[code] = in_long_form(self._documents[code])
         if replaced and not questions:
             request = self._standard["request"] | _join_conditions(replaced.values())
-            questions = self._add_section(self._standard["request_section"], {"application_text": request})
+            questions = self._add_section(self._standard["request_section"], {APPLICATION_TEXT: request})
         for code, written in replaced.items():
             document = written | {"filled_online": True, "questions": questions}
             if code in self._additions.signed:
@@ -201,6 +224,23 @@ class _Merger:
         self._forms.beside_situation[EXPLANATION] = standard["explanation"] | condition
         if self._has_room:
             self._forms.documents["situation-evidence"] = standard["upload"] | condition
+
+    def _make_optional(self) -> None:
+        for code in list_demanded(self._source):
+            if code in self._additions.optional and code not in self._forms.documents:
+                written = in_long_form(self._documents[code])
+                written.pop("required", None)
+                written.pop("may_follow", None)
+                written.pop("may_be_absent", None)
+                self._forms.documents[code] = written | {"optional": True}
+
+    def _add_alternatives(self) -> None:
+        for number, group in enumerate(self._additions.alternatives, 1):
+            if _is_intact(self._source, group, self._forms.documents):
+                compiled = compile_group(self._source, group, number)
+                questions = {name: mark_independent(asked) for name, asked in compiled.questions.items()}
+                self._add_section(self._standard["one_of"]["section"], questions)
+                self._forms.documents |= compiled.documents
 
     @property
     def _has_room(self) -> bool:

@@ -14,6 +14,7 @@ from services.cases.catalogue.publishing import FILE, digest
 from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import Description, Source, compile_item, split_by_region
 from services.cases.catalogue.store import NewVersion
+from services.cases.catalogue.subject_question import SUBJECT
 from services.cases.catalogue.validation import item_rules, joint_items
 from services.cases.catalogue.validation.changed_parts import Changes, find_changes, find_outdated
 from services.cases.rules.online_forms import list_added
@@ -66,7 +67,8 @@ def plan_updates(session: Session, versions: Mapping[str, NewVersion]) -> dict[s
             continue
         if source is None:
             raise BrokenCatalogue(bundle.errors)
-        source = joint_proposal.complete(source, _load_parts(session, source) | new, changed)
+        # Nobody has chosen to ask for a part's subject, so the bundle gains that question only with its own review.
+        source = joint_proposal.complete(source, _load_parts(session, source) | new, changed, withheld=[SUBJECT])
         number = new[code]["version"] if code in new else bundle.before["version"] + 1
         after = compile_item(source, code, online=True) | {"version": number}
         if errors := list(find_outdated(bundle.before, after, bundle.changes)) or item_rules.errors_of(after):
@@ -96,7 +98,7 @@ def _find_bundles(session: Session, new: Mapping[str, Description]) -> Iterator[
 
 def _gains_additions(before: Description, after: Description) -> bool:
     form = Form.of(after)
-    gained = form.questions.keys() - Form.of(before).questions.keys()
+    gained = form.questions.keys() - Form.of(before).questions.keys() - {SUBJECT}
     return not gained.isdisjoint({EXPLANATION, *list_added(form)})
 
 

@@ -27,6 +27,7 @@ from services.cases.catalogue.source.payment_rule_compiler import add_payment_ru
 from services.cases.catalogue.source.question_compiler import STATED_FACTS, compile_form, compile_questions, list_holder
 from services.cases.catalogue.source.result_links import takes_family, waive_own_result, with_family
 from services.cases.catalogue.source.step_compiler import compile_steps, is_plain
+from services.cases.catalogue.source.subject_compiler import add_subject_question
 from services.cases.catalogue.source.translations import in_all_languages, translated, with_all_languages
 from services.cases.catalogue.validation.item_rules import item_schema
 
@@ -114,13 +115,16 @@ def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_L
     if "documents" in item:
         _expand_documents(item, listed, links, forms)
     if online:
+        additions = links.additions.get(code, NO_ADDITIONS)
+        if links.may_add and takes_additions(own):
+            own = add_subject_question(own, item, additions, forms)
         item = (
             {"channels": defaults()["item"]["channels"]}
             | item
             | ({} if "form" in own else compile_form(own, forms.sections, forms.beside_situation))
         )
         item = with_proposal(item, own) if "parts" in own else add_licence_question(item)
-        if links.additions.get(code, NO_ADDITIONS).by_post:
+        if additions.by_post:
             _offer_post(item)
     description: Description = with_all_languages(
         {key: value for key, value in item.items() if online or key not in _ONLY_ONLINE}, item_schema()

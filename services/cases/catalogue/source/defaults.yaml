@@ -130,6 +130,24 @@ additions:
     upload: {name: {zh-Hans: 能说明您情况的材料, en: Anything that shows your situation}, optional: true}
   request_section: {zh-Hans: 申请内容, en: Your request}
   request: {title: {zh-Hans: 申请事项和理由, en: "What do you apply for, and why?"}, kind: long-text}
+  subject:
+    title: {zh-Hans: 申请的具体内容, en: "What exactly is this application for?"}
+    hint:
+      zh-Hans: 请写明这次申请针对什么，如哪个地址、产品、车辆、项目或科目
+      en: For example, name the address, product, vehicle, project or subject.
+    kind: long-text
+    max: 300
+  one_of:
+    section: {zh-Hans: 任选其一的材料, en: Choice of documents}
+    question:
+      title: {zh-Hans: 您有以下哪一种材料, en: "Which of these do you have?"}
+      hint: {zh-Hans: 提供其中一种即可, en: One of them is enough.}
+    none: {zh-Hans: 以上都没有, en: None of these}
+    reason:
+      title: {zh-Hans: 没有这些材料的原因, en: "Why do you have none of these?"}
+      hint: {zh-Hans: 如果还需要别的材料，工作人员会告诉您, en: The office will tell you if it needs further documents.}
+      kind: long-text
+      max: 300
   result_section: {zh-Hans: 制发与领取, en: Getting the result}
   photo_question:
     photo_way:

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from onehall.contracts.questions import Condition, Form, Question
+from onehall.contracts.questions.conditional_documents import INDEPENDENT
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.joint_form import documents, matching, merging
 from services.cases.catalogue.joint_form.renaming import (
@@ -38,8 +39,11 @@ _CHOICE_NAME: Final = re.compile("with_[0-9a-f]{6}")
 _AS_WELL: Final = {"zh-Hans": "同时办理：{}", "zh-Hant": "同時辦理：{}", "en": "Apply for this as well: {}"}
 
 
-def complete(source: Source, items: Items, changed: Changed = ()) -> Source:
-    """Return a well-formed source with the proposal for each of its regions. `items` has the parts by their codes."""
+def complete(source: Source, items: Items, changed: Changed = (), withheld: Collection[str] = ()) -> Source:
+    """Return a well-formed source with the proposal for each of its regions. `items` has the parts by their codes.
+
+    The bundle does not gain the parts' questions with the `withheld` names, but keeps those that it has.
+    """
     completed = {key: value for key, value in source.items() if key != "proposed"}
     for code, own in split_by_region(source).items():
         if "parts" not in own:
@@ -47,7 +51,7 @@ def complete(source: Source, items: Items, changed: Changed = ()) -> Source:
         region = str(own["region"])
         written = compile_item(completed, code, online=True) if "asks" in own or "form" in own else {}
         before = source.get("proposed", {}).get(region, {})
-        parts, proposed = _Proposal(written, own["parts"], items, before, changed).make()
+        parts, proposed = _Proposal(written, own["parts"], items, before, changed, withheld).make()
         if "audience" not in own and (audience := _derive_audience(parts, items)) != "individual":
             proposed["audience"] = audience
         if "parts" in (overrides := source.get("regions", {}).get(region) or {}):
@@ -135,7 +139,9 @@ class _Proposal:
         items: Items,
         before: Mapping[str, Any],
         changed: Changed,
+        withheld: Collection[str],
     ) -> None:
+        self._withheld = set(withheld)
         self._changed = changed
         self._before = before
         # begun forms have answers under these names
@@ -228,7 +234,7 @@ class _Proposal:
         # in a bundle, the office's form stays an upload
         form = Form.of(part.item)
         uploaded = online_forms.list_questions(form) - online_forms.list_added(form) - list_decisive(part.item)
-        new = set(names) - included - uploaded
+        new = set(names) - included - uploaded - self._withheld
         if not self._own.keys().isdisjoint(part.entry.get("fields", {}).values()):
             new = {name for name in new if is_required(part.questions[name])}
         while new:
@@ -308,7 +314,9 @@ class _Proposal:
             part, name = users[0]
             merged = merging.merged_field(uses)
             earlier = (self._schema_of(each) for each in (*self._own, *self._fields) if each not in part.names.values())
-            if any(each.get("x-title", {}).get("zh-Hans") == merged["x-title"]["zh-Hans"] for each in earlier):
+            title = merged["x-title"]["zh-Hans"]
+            is_repeated = any(each.get("x-title", {}).get("zh-Hans") == title for each in earlier)
+            if is_repeated or merged.get(INDEPENDENT):
                 merged["x-title"] = with_note(merged["x-title"], part.item["name"])
             self._fields[joint] = merged
             self._place(joint, next(each["title"] for each in part.item["layout"] if name in each["fields"]))

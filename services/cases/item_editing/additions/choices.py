@@ -9,17 +9,21 @@ from typing import Final
 
 from chassis.domain.for_whom import ITEM_RELATIONS
 from chassis.domain.responses import LanguageText
-from chassis.domain.responses.service_additions import KEPT_FORM, Choices
+from chassis.domain.responses.service_additions import KEPT_FORM, MAX_HINT, Choices
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.additions.model import ADDED_PHOTO, Additions, ReadyForm
 from services.cases.catalogue.form_library import LibraryEntry, load_library, propose_form
 from services.cases.catalogue.links.model import WHOLE_SERVICE, ResultLink
 from services.cases.catalogue.no_situation import lacks_no_situation
-from services.cases.catalogue.source.additions_compiler import list_differing_effects, list_lapsed
+from services.cases.catalogue.source.additions_compiler import list_differing_effects
 from services.cases.catalogue.source.result_links import takes_family, with_family
+from services.cases.item_editing.additions.material_needs import (
+    fit_needs_to_district,
+    list_adjustable,
+)
 from services.cases.item_editing.additions.scope import Guide
 from services.cases.item_editing.linking.family_rows import list_family_rows, read_service
-from services.cases.rules.validation import field_error
+from services.cases.rules.validation import field_error, require_text
 
 _PORTRAIT: Final = re.compile("(?:照片|相片|证件照)(?!.*回执)")
 _REISSUE: Final = re.compile("[补换][领发办换证卡]")
@@ -34,7 +38,7 @@ def find_proposal(guide: Guide) -> LibraryEntry | None:
 def begin_choices(guide: Guide, form_code: str | None) -> Choices:
     """Return what is saved, with the usual choices of a newly chosen or proposed form."""
     saved = guide.additions
-    lapsed = list_lapsed(guide.source, saved)
+    lapsed = guide.list_lapsed()
     if form_code is None:
         proposal = find_proposal(guide)
         form_code = proposal.form.code if proposal else KEPT_FORM
@@ -50,6 +54,10 @@ def begin_choices(guide: Guide, form_code: str | None) -> Choices:
         by_post=saved.by_post,
         relations=saved.relations,
         other_effect=saved.other_effect if saved.other_effect in list_other_effects(guide) else "",
+        subject_hint=saved.subject_hint,
+        is_about_applicant_only=saved.is_about_applicant_only,
+        optional=[code for code in list_adjustable(guide) if code in saved.optional],
+        alternatives=[group for group in saved.alternatives if set(group).isdisjoint(lapsed)],
     )
     if form := require_form(guide, form_code):
         omitted = saved.omitted
@@ -66,7 +74,8 @@ def _prefill(choices: Choices, guide: Guide, entry: LibraryEntry) -> None:
     choices["relations"] = choices["relations"] or list(entry.relations)
     if entry.is_card:
         portraits = (code for code, name in list_photos(guide).items() if _PORTRAIT.search(name["zh-Hans"]))
-        choices["photo"] = choices["photo"] or next(portraits, ADDED_PHOTO)
+        free = (code for code in portraits if code not in guide.additions.list_adjusted())
+        choices["photo"] = choices["photo"] or next(free, ADDED_PHOTO)
         choices["by_post"] = True
 
 
@@ -88,6 +97,10 @@ def read_choices(guide: Guide, choices: Choices) -> Additions:
     _require_known("/photo", [choices["photo"]], ["", ADDED_PHOTO, *list_photos(guide)])
     _require_known("/relations", choices["relations"], ITEM_RELATIONS)
     _require_known("/other_effect", [choices["other_effect"]], ["", *list_other_effects(guide)])
+    adjustable = list_adjustable(guide)
+    _require_known("/optional", choices["optional"], adjustable)
+    for group in choices["alternatives"]:
+        _require_known("/alternatives", group, adjustable)
     return Additions(
         form=form,
         omitted=[name for name in names if name not in choices["asked"]],
@@ -97,6 +110,10 @@ def read_choices(guide: Guide, choices: Choices) -> Additions:
         by_post=bool(choices["by_post"]),
         relations=[relation for relation in ITEM_RELATIONS if relation in choices["relations"]],
         other_effect=choices["other_effect"],
+        subject_hint=require_text(choices["subject_hint"], "/subject_hint", MAX_HINT) or "",
+        is_about_applicant_only=bool(choices["is_about_applicant_only"]),
+        optional=sorted(set(choices["optional"])),
+        alternatives=[[code for code in adjustable if code in group] for group in choices["alternatives"]],
     )
 
 
@@ -116,7 +133,7 @@ def fit_to_district(chosen: Additions, shown: Guide, guide: Guide) -> Additions:
         fitted = replace(fitted, photo=guide.additions.photo if is_unseen else ADDED_PHOTO)
     if list_other_effects(guide) != list_other_effects(shown):
         fitted = replace(fitted, other_effect=guide.additions.other_effect)
-    return fitted
+    return fit_needs_to_district(fitted, shown, guide)
 
 
 def list_photos(guide: Guide) -> dict[str, LanguageText]:

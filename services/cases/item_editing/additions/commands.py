@@ -19,6 +19,7 @@ from services.cases.catalogue.service_item import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing.additions import scope
 from services.cases.item_editing.additions.choices import fit_to_district, propose_effect, read_choices
+from services.cases.item_editing.additions.material_needs import require_consistent
 from services.cases.item_editing.additions.queries import make_revision
 from services.cases.item_editing.additions.scope import Guide
 from services.cases.item_editing.linking.families import require_own_types
@@ -46,6 +47,7 @@ def confirm_additions(tx: Transaction, code: str, choices: Choices, revision: st
     chosen = read_choices(shown, choices)
     if revision != make_revision(guides, chosen.form):
         raise ActionNotAllowed("add", "changed")
+    require_consistent(shown, chosen)
     changes = []
     for guide in guides:
         family = propose_effect(guide, chosen.form) if choices["confirms_effect"] else None
@@ -129,7 +131,12 @@ def _describe(additions: Additions) -> str:
     if additions == NO_ADDITIONS:
         return "additions taken back"
     form = additions.form.code if additions.form else "none"
-    return f"additions confirmed: form {form}, {len(additions.replaced)} materials filled in online"
+    parts = [f"form {form}", f"{len(additions.replaced)} materials filled in online"]
+    if adjusted := additions.list_adjusted():
+        parts.append(f"{len(adjusted)} optional or alternatives")
+    if additions.is_about_applicant_only:
+        parts.append("concerns only the applicant")
+    return f"additions confirmed: {', '.join(parts)}"
 
 
 def _describe_refusals(tx: Transaction, reasons: Mapping[str, LanguageText]) -> list[Refusal]:

@@ -12,11 +12,16 @@ from services.cases.catalogue.additions.model import NO_ADDITIONS, ReadyForm
 from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.form_library import load_library
 from services.cases.catalogue.record_rules import TYPE_PREFIX
-from services.cases.catalogue.source.additions_compiler import list_differing_effects, list_lapsed
+from services.cases.catalogue.service_item import ServiceItem
+from services.cases.catalogue.source.additions_compiler import list_differing_effects
+from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.source.document_compiler import in_long_form, short_hash
+from services.cases.catalogue.source.file_validation import STAND_IN_LIMITS
 from services.cases.catalogue.source.result_links import with_family
 from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.translations import in_all_languages
+from services.cases.catalogue.subject_question import SUBJECT
+from services.cases.catalogue.subject_requirement import needs_subject
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import preview
 from services.cases.item_editing.additions import scope
@@ -28,6 +33,7 @@ from services.cases.item_editing.additions.choices import (
     read_choices,
     require_form,
 )
+from services.cases.item_editing.additions.material_needs import list_adjustable
 from services.cases.item_editing.additions.scope import Guide
 
 
@@ -39,6 +45,7 @@ def get_additions(tx: Transaction, code: str, form_code: str | None = None) -> S
     form = require_form(guide, choices["form"])
     kept = guide.additions.form
     replaceable = guide.list_replaceable()
+    with_subject = _compile_with_subject(guide, form, choices)
     return ServiceAdditions(
         name=guide.item.name,
         regions=[sibling.item.region for sibling in guides],
@@ -46,7 +53,7 @@ def get_additions(tx: Transaction, code: str, form_code: str | None = None) -> S
         may_confirm=scope.may_confirm(tx.actor),
         is_open=guide.item.is_online,
         is_saved=guide.additions != NO_ADDITIONS,
-        has_lapsed=bool(list_lapsed(guide.source, guide.additions)),
+        has_lapsed=bool(guide.list_lapsed()),
         choices=choices,
         library={name: in_all_languages(entry.form.name) for name, entry in load_library().items()},
         kept_form=kept.code if kept else "",
@@ -59,7 +66,23 @@ def get_additions(tx: Transaction, code: str, form_code: str | None = None) -> S
         photos=list_photos(guide),
         other_effects=list_other_effects(guide),
         has_own_relations="relations" in guide.source,
+        needs_subject=_needs_subject(with_subject),
+        usual_hint=with_subject.description["form"]["properties"].get(SUBJECT, {}).get("x-hint"),
+        adjustable=list_adjustable(guide),
     )
+
+
+def _compile_with_subject(guide: Guide, form: ReadyForm | None, choices: Choices) -> ServiceItem:
+    """Return the open service as it would be without the department's choices about the subject."""
+    omitted = [name for name in (*form.questions, *form.rows) if name not in choices["asked"]] if form else []
+    additions = replace(guide.additions, form=form, omitted=omitted, subject_hint="", is_about_applicant_only=False)
+    links = replace(guide.links, additions={guide.code: additions})
+    return ServiceItem(compile_item(STAND_IN_LIMITS | guide.source, guide.code, online=True, links=links))
+
+
+def _needs_subject(item: ServiceItem) -> bool:
+    effects = item.result.effects if item.result else ()
+    return any(needs_subject(item.description, effect) for effect in effects or [None])
 
 
 def get_preview(

@@ -14,7 +14,7 @@ from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Links, normalize
 from services.cases.catalogue.service_item import ServiceItem
-from services.cases.catalogue.source.additions_compiler import takes_additions
+from services.cases.catalogue.source.additions_compiler import list_lapsed, takes_additions
 from services.cases.catalogue.source.compiler import Source, split_by_region
 from services.cases.catalogue.source.paper_form_compiler import find_refusal
 from services.cases.core.transaction import Transaction
@@ -52,9 +52,13 @@ class Guide:
         """Return the forms for which the online application can stand."""
         if not takes_additions(self.source):
             return []
-        checked = self.links.forms.get(self.code, {})
+        taken = set(self.additions.list_adjusted()).difference(self.list_lapsed())
+        taken.update(self.links.forms.get(self.code, {}))
         documents = self.source.get("documents", ())
-        return [code for code in documents if code not in checked and not find_refusal(self.source, code)]
+        return [code for code in documents if code not in taken and not find_refusal(self.source, code)]
+
+    def list_lapsed(self) -> list[str]:
+        return list_lapsed(self.source, self.additions, self.links.forms.get(self.code, {}))
 
 
 def may_confirm(actor: Actor) -> bool:

@@ -9,12 +9,12 @@ from chassis.domain.responses.item_opening import DepartmentItem
 from services.cases.catalogue.family_proposals import is_named_as_record
 from services.cases.catalogue.form_library import propose_form
 from services.cases.catalogue.in_memory import Catalogue
-from services.cases.catalogue.source.additions_compiler import list_lapsed
 from services.cases.catalogue.source.result_links import takes_family
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing.additions import scope
 from services.cases.item_editing.additions.choices import find_proposal, list_other_effects
 from services.cases.item_editing.additions.form_materials import has_blank
+from services.cases.item_editing.additions.material_needs import demands_many
 from services.cases.item_editing.additions.queries import list_changes
 from services.cases.item_editing.additions.scope import Guide
 from services.cases.item_editing.linking.family_rows import list_family_rows, read_service
@@ -57,8 +57,10 @@ def _suggest_additions(tx: Transaction, guide: Guide) -> Iterator[str]:
         yield "form"
     if list_changes(additions.form):
         yield "newer-form"
-    if list_lapsed(guide.source, additions):
+    if guide.list_lapsed():
         yield "lapsed"
+    if demands_many(guide):
+        yield "alternatives"
     effects = list_other_effects(guide)
     if effects and additions.other_effect not in effects:
         yield "situation"

@@ -108,7 +108,7 @@ def _warn_of_additions(report: Report, line: Line, source: Source, additions: Ad
     if list_lapsed(source, additions):
         report.warn(
             line,
-            "a material that was filled in online or used as the photo has changed; choose it again in the service",
+            "a material that was chosen under “Form and options” has changed; choose it again in the service",
         )
 
 

@@ -10,11 +10,11 @@ from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue.form_library import load_library
 from services.cases.catalogue.no_situation import NO_SITUATION, NO_SITUATION_CODE
 from services.cases.catalogue.source import additions_compiler, publishing
+from services.cases.catalogue.subject_question import SUBJECT
 from tests.support.cases.additions import API_OFFICER, URL, Department
 from tests.support.cases.linking import OPERATOR, SUPERVISOR, guide
 from tests.support.checks.sql_counter import counting
 from tests.support.gateway.item_editing import PageForm
-from tests.support.servers.command_line import call_command
 
 SITUATIONS = {"situations": [{"code": "soldier", "name": "现役军人"}, {"code": "minor", "name": "未成年人"}]}
 CARE = guide("care", "异地就医备案", "异地就医申请表")
@@ -42,18 +42,6 @@ def office(imported):
     imported.call("take_back_service_additions", "care", actor=SUPERVISOR)
 
 
-def list_suggestions(office):
-    rows = office.call("list_department_items", actor=office.officer)["items"]
-    return {row["code"]: list(row.get("suggestions", ())) for row in rows}
-
-
-def run_catalogue(office, *arguments):
-    environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": office.database.url}
-    status, output, errors = call_command(environment, "catalogue", *map(str, arguments))
-    assert status == 0, errors
-    return output + errors
-
-
 def test_opening_does_not_ask_for_the_blank_of_a_replaced_form(office):
     def list_doubts():
         office.refresh()
@@ -61,14 +49,14 @@ def test_opening_does_not_ask_for_the_blank_of_a_replaced_form(office):
         return row["doubts"]
 
     (material,) = WELL["documents"]
-    run_catalogue(office, "close", "well")
+    office.run_catalogue("close", "well")
     assert "blank" in list_doubts()
     office.confirm("well", **{f"material-{material}": "online"})
     assert "blank" not in list_doubts()
 
 
 def test_the_list_leads_to_a_preview_and_one_press_confirms_all_districts(office):
-    suggestions = list_suggestions(office)
+    suggestions = office.list_suggestions()
     assert list(suggestions).index("jobless") < list(suggestions).index("hive")
     assert list(suggestions).index("fund") < list(suggestions).index("pond")
     assert suggestions["fund"] == ["register"]
@@ -100,7 +88,7 @@ def test_a_service_with_a_record_comes_first_whatever_its_name(office):
         guide("stalls", "摊位业务", "平面图", department="commerce"),
         guide("balance", "我的账本", department="commerce") | record,
     )
-    assert list(list_suggestions(office)) == ["balance", "stalls"]
+    assert list(office.list_suggestions()) == ["balance", "stalls"]
 
 
 def test_an_import_changes_only_its_limit_and_a_newer_library_nothing(office, monkeypatch):
@@ -115,7 +103,7 @@ def test_an_import_changes_only_its_limit_and_a_newer_library_nothing(office, mo
     office.confirm("care")
     after = office.describe("care")
     assert {key for key in after if after[key] != before[key]} == {"version", "promised_days"}
-    assert list_suggestions(office)["care"] == ["newer-form"]
+    assert office.list_suggestions()["care"] == ["newer-form"]
     assert "新增：当地联系人" in office.open(f"{URL}/care")
     office.confirm("care", newer.code)
     assert "contact" in office.describe("care")["form"]["required"]
@@ -127,7 +115,7 @@ def test_an_import_reports_a_renamed_material_and_keeps_the_questions(office, tm
     def import_list(material):
         header = "实施编码,事项名称,实施主体,行政区划代码,法定办结时限,承诺办结时限,材料名称"
         (tmp_path / "list.csv").write_text(f"{header}\nbirths,生育登记,民政局,511602,9天,3天,{material}\n", "utf-8")
-        return run_catalogue(office, "import", tmp_path / "list.csv", "--list", "births")
+        return office.run_catalogue("import", tmp_path / "list.csv", "--list", "births")
 
     import_list("无需材料")
     assert "办事指南写明“无需材料”" in office.open("/items/births")
@@ -137,12 +125,12 @@ def test_an_import_reports_a_renamed_material_and_keeps_the_questions(office, tm
     assert "choose it again" in import_list("生育登记申请表")
     assert "filled_online" not in office.document("births")
     assert "spouse_name" in office.describe("births")["form"]["properties"]
-    assert "lapsed" in list_suggestions(office)["births"]
+    assert "lapsed" in office.list_suggestions()["births"]
 
 
 def test_cases_and_drafts_go_on_across_a_confirmation_and_its_undoing(office):
     person = office.become_citizen()
-    earlier = office.apply_for("jobless", person)
+    earlier = office.apply_for("jobless", person | {SUBJECT: "登记失业"})
     draft = office.begin("jobless", **person)
     office.confirm("jobless")
     assert office.call("get_draft", draft)["draft"]["form"] == person
@@ -168,12 +156,7 @@ def test_a_decision_that_was_ordered_by_post_is_not_delivered_by_its_download(of
 
 def test_a_bundle_is_still_filed_when_its_part_gets_and_loses_a_form(office, tmp_path):
     office.publish(guide("permit", "暂住业务"), guide("meals", "助餐业务"))
-    (tmp_path / "both.yaml").write_text(
-        "{code: both, name: 安家一件事, summary: 安家, department: agriculture, region: '511602',"
-        " parts: [{item: permit}, {item: meals}]}",
-        "utf-8",
-    )
-    run_catalogue(office, "publish", tmp_path / "both.yaml")
+    office.publish_bundle(tmp_path, "both", "permit", "meals")
     for form in ("out-of-area-care", "residence-permit", ""):
         office.confirm("permit", form)
         assert ("care_place" in office.describe("both")["form"]["properties"]) == (form == "out-of-area-care")
@@ -227,12 +210,7 @@ def test_a_stored_pdf_is_no_photo_and_the_officer_asks_for_a_picture(office, los
 
 
 def test_a_bundle_takes_only_pictures_for_the_chosen_photo_of_its_part(office, lost_card, tmp_path):
-    (tmp_path / "cards.yaml").write_text(
-        "{code: cards, name: 补证一件事, summary: 补证, department: agriculture, region: '511602',"
-        " parts: [{item: lost-card}, {item: jobless}]}",
-        "utf-8",
-    )
-    run_catalogue(office, "publish", tmp_path / "cards.yaml")
+    office.publish_bundle(tmp_path, "cards", "lost-card", "jobless")
     office.refresh()
     person = office.become_citizen("city-app") | {"held_licence": "paper"}
     draft = office.begin("cards", **person)
@@ -267,7 +245,7 @@ def test_the_application_stands_for_the_ticked_forms(office):
 
 
 def test_none_of_these_needs_an_explanation_warns_the_officer_and_is_not_printed(office):
-    answers = office.become_citizen() | {"situation": NO_SITUATION_CODE}
+    answers = office.become_citizen() | {"situation": NO_SITUATION_CODE, SUBJECT: "赴澳门旅游"}
     with pytest.raises(InvalidInput, match="situation_explanation"):
         office.apply_for("visa", answers)
     number = office.apply_for("visa", answers | {"situation_explanation": "普通成年人"})
@@ -282,7 +260,7 @@ def test_none_of_these_waits_for_its_effect_where_the_situations_differ(office):
     office.call("confirm_family", [family["members"][0]["id"]], changes, actor=SUPERVISOR)
     office.call("publish_document_links", actor=SUPERVISOR)
     assert len(office.describe("hive")["situations"]) == 2
-    assert list_suggestions(office)["hive"] == ["situation"]
+    assert office.list_suggestions()["hive"] == ["situation"]
 
     office.confirm("hive", other_effect="issues")
     assert office.catalogue.get("hive").result.effect_for({"situation": NO_SITUATION_CODE}) == "issues"

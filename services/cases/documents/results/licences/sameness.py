@@ -28,6 +28,7 @@ from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.views import describe_value
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.evidence_comparison import Method, is_same
+from services.cases.rules.online_forms import list_independent
 from services.cases.rules.workflow.case import Case
 
 _OF_HOLDER: Final = frozenset(
@@ -143,7 +144,8 @@ def _is_same_again(
 
 
 def _list_answered(item: ServiceItem, form: Mapping[str, Any]) -> Fields:
-    asked = values.list_fields(item, without=["remark"])
+    # other words for the subject, or another proof, do not show that something else is licensed
+    asked = values.list_fields(item, without=["remark", *list_independent(item.form)])
     return {name: asked[name] for name in form if name in asked}
 
 
