@@ -27,6 +27,7 @@ INSPECTED_PREMISES = "梧桐巷5号"
 OTHER_PREMISES = "建设路99号"
 DEPENDENT_PART = "排水许可"
 STALL = "夜市东口"
+SUBJECT = "梧桐巷5号一楼的设备"
 
 
 @dataclass(frozen=True)
@@ -88,6 +89,7 @@ class Service(Value):
         company = journey.company or (journey.stated and journey.stated.company)
         answers = {"full_name": person.name, "id_number": person.id_number, "telephone": person.telephone}
         answers["post_to"] = journey.company.address if journey.company else person.street
+        answers["application_subject"] = SUBJECT
         if company:
             answers |= {"company_name": company.name, "credit_code": company.code}
         if journey.child:
