@@ -41,6 +41,10 @@ SECOND_OFFICER = "second-officer"
 """An argument of `NotPermitted`: the caller may do this together with a colleague."""
 
 
+SIGNATURE = "signature"
+"""An argument of `NotPermitted`: the office's rule leaves this decision to a signer."""
+
+
 ANOTHER_OFFICER = "another-officer"
 """An argument of `NotPermitted`: the caller has done the previous step, and this one needs somebody else."""
 
@@ -95,7 +99,8 @@ OWN_CASE = "own-case"
 
 class NotPermitted(ServiceError):
     """Raised when the caller may see something, but may not do this with it. Args: the action, and perhaps
-    `SECOND_OFFICER`, `ANOTHER_OFFICER`, `ASSIGNMENT`, `APPLICANT`, `ELSEWHERE`, `OTHER_HALL` or `OWN_CASE`."""
+    `SECOND_OFFICER`, `SIGNATURE`, `ANOTHER_OFFICER`, `ASSIGNMENT`, `APPLICANT`, `ELSEWHERE`, `OTHER_HALL` or
+    `OWN_CASE`."""
 
 
 DAMAGED_PHOTO = "damaged-photo"

@@ -46,6 +46,7 @@ _EVIDENCE = table(
 _RESULTS = table("results", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _GROUNDS = table("decision_grounds", column("result", UUID(as_uuid=False)), column("content", LargeBinary))
 _RESULT_ENTRIES = table("result_entries", column("number", Text), column("content", LargeBinary))
+_PROPOSALS = table("proposals", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _NOTICES = table("case_notices", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _STEPS = table("step_records", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _FORM_VERSIONS = table("case_form_versions", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
@@ -80,6 +81,7 @@ OF_CASES_KEY: Final = (
     EncryptedColumn(_RESULTS, "content", "id", encryption.RESULTS, associated_data=_by_id),
     EncryptedColumn(_GROUNDS, "content", "result", encryption.RESULTS, associated_data=grounds.bind_to),
     EncryptedColumn(_RESULT_ENTRIES, "content", "number", encryption.RESULT_ENTRIES, associated_data=_by_id),
+    EncryptedColumn(_PROPOSALS, "content", "id", encryption.PROPOSALS, associated_data=_by_id),
     EncryptedColumn(_NOTICES, "content", "id", encryption.NOTICES, associated_data=_by_id),
     EncryptedColumn(_STEPS, "content", "id", encryption.STEPS, associated_data=_by_id),
     EncryptedColumn(_FORM_VERSIONS, "content", "id", encryption.FORM_VERSIONS, associated_data=_by_id),

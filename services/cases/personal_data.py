@@ -145,6 +145,7 @@ TABLES: Final[Tables] = {
     # An approval deletes the row. So does closing the account, if the case has ended.
     "looked_up_cases": _of_case(_INTERNAL, mentions="clerk"),
     "result_entries": _of_case(_INTERNAL),
+    "proposals": _of_case(_INTERNAL, mentions="proposed_by reviewed_by ended_by excluded"),
     "second_officer_requests": _of_case(_INTERNAL, mentions="asked_by ended_by"),
     # Only staff's steps have a form. What applicants add to their own steps is in `attachments`.
     "step_records": _of_case(_INTERNAL, mentions="author"),

@@ -28,6 +28,7 @@ PACKED = {
     "joint_part_history": "corrections",
     "offers": "offer",
     "opinions": "entries",
+    "proposals": "entries",
     "result_downloads": "results",
     "result_seals": "files",
     "results": "results",

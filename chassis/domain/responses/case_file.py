@@ -13,6 +13,7 @@ from chassis.domain.responses.licences import CaseLicence
 from chassis.domain.responses.notices import NoticeSummary
 from chassis.domain.responses.offers import CaseOffer
 from chassis.domain.responses.offices import CaseOffices
+from chassis.domain.responses.proposals import SigningView
 from chassis.domain.responses.renewals import CaseRenewal
 from chassis.domain.responses.result_drafts import ResultDraft, TypedEntries
 from chassis.domain.responses.result_paper import CollectionPlace, ResultPaper
@@ -175,6 +176,8 @@ class CaseFile(StaffFields):
     moves_files: NotRequired[bool]
     undoable: NotRequired[int]
     declaration_check: NotRequired[dict[str, Any]]
+    signing: NotRequired[SigningView]
+    """For officers, if the office's rule asks for a signature."""
     second_officer: NotRequired[dict[str, Any]]
     uploads_by_rule: NotRequired[list[DocumentView]]
     """While a correction may change which documents apply: each unresolved one, with the files of all its rows."""

@@ -14,13 +14,14 @@ from services.cases.casework.approval_warnings import require_confirmed
 from services.cases.casework.base_handler import Handler
 from services.cases.casework.erasure.approval import require_nothing_erased
 from services.cases.casework.result_entries import store as result_entries
+from services.cases.casework.signing import gate
 from services.cases.core.joint_parts.domain import lost_basis
 from services.cases.core.joint_parts.store import load_parts
 from services.cases.core.remedies import add_remedy
 from services.cases.core.transaction import Transaction
 from services.cases.documents.declarations import verification
 from services.cases.documents.requirements import outstanding_requests
-from services.cases.documents.results import issuance, succession
+from services.cases.documents.results import succession
 from services.cases.documents.results.collection import add_collection, end_with
 from services.cases.documents.results.composition import load_basis
 from services.cases.documents.results.domain import VALID
@@ -39,13 +40,14 @@ class Approve(Handler):
         return case.joint is None or not lost_basis(load_parts(tx.session, case.joint), case.number)
 
     def require_possible(self, change: Change) -> None:
+        gate.require_signature(self.tx, self.case, self.rule.name)
         if not self.is_offered(self.tx, self.case):
             raise ActionNotAllowed(self.rule.name, self.case.status)
         if self.item.procedure.step(self.case.step, self.case.status).in_person:
             raise InvalidInput([Fault(pointer="/action", rule="visitRecorded", value=True)])
 
     def prepare(self, change: Change) -> Change:
-        tx = self.tx
+        tx = self.tx.as_author()
         case = self.case
         sent = self.details
         person = read_edits(sent.result or {}, Edits()).concerned
@@ -55,7 +57,7 @@ class Approve(Handler):
         approval = fit_to_holder(tx, approval, found)
         succession.lock(tx, approval.plan, case)
         basis = load_basis(tx, found, approval)
-        if basis.follows_refusal:
+        if basis.follows_refusal or (tx.proposal and tx.proposal.follows_refusal):
             # a case can be refused while documents are due, and it reopens as accepted
             outstanding_requests.require_seen(tx, case, sent)
         if tx.automatic_grounds is None:
@@ -71,7 +73,7 @@ class Approve(Handler):
             raise InvalidInput([Fault(pointer="/note", rule=READS_AS_REFUSAL, value=self.note)])
         require_nothing_erased(tx, self._draft)
         earlier_payments.index_approval(tx, self._draft)
-        change, self._grounds = require_confirmed(tx, change, self._draft, sent)
+        change, self._grounds, self._warnings = require_confirmed(tx, change, self._draft, sent)
         if is_reply(withholding):
             return add_remedy(tx, end_with(change, ANSWER), withholding)
         return add_collection(tx.places, self.item, self._draft, change)
@@ -83,7 +85,7 @@ class Approve(Handler):
         return self.note
 
     def follow(self, change: Change) -> None:
-        self._result = issuance.save(self.tx, change, self._draft, self._grounds)
+        self._result = gate.issue(self.tx, change, self._draft, self._grounds, self._warnings)
         if self.details.is_dry_run:
             # The last question is raised while the result is saved. The error rolls everything back.
             raise InvalidInput([Fault(pointer="/dry_run", rule="dryRun", value=True)])

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from chassis.domain.responses.cases import CaseView
@@ -100,9 +101,9 @@ def act_on_case(
     procedure = conditional_steps.load_procedure(tx, item, case)
     handler = HANDLERS.get(action, Handler)(tx, item, case, rule, parsed, text, next_decision)
     try:
-        change = actions.act(
+        change = _select_act(tx)(
             case,
-            tx.actor,
+            tx.as_author().actor,
             action,
             at=tx.now,
             note=text,
@@ -131,7 +132,7 @@ def act_on_case(
             raise VersionNeeded(action)
         correction_effects.set_aside_unwanted(tx, case, item.description)
     change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
-    if next_decision:
+    if next_decision and tx.proposal is None:
         change = replace(change, events=(change.case.event(CaseAccepted, decision=next_decision), *change.events[1:]))
     store.save_change(tx, change, handler.select_history_note())
     issue_notice(tx, change, text)
@@ -139,11 +140,23 @@ def act_on_case(
         _confirm_again(tx, change, parsed.confirmations or ())
     change = deadline_timers.follow_region(tx, change)
     handler.follow(change)
+    tx = _without_proposal(tx)
     _apply_side_effects(tx, item, change)
     moved = handler.with_result(change.case)
     if moved.status != case.status:
         moved = conditional_steps.follow_answers(tx, item, moved)
     return _describe_moved(tx, item, rule, moved)
+
+
+def _select_act(tx: Transaction) -> Callable[..., Change]:
+    if tx.proposal and tx.proposal.saved:
+        return partial(actions.act_by_signature, signer=tx.actor)
+    return actions.act
+
+
+def _without_proposal(tx: Transaction) -> Transaction:
+    """A part of a bundle that begins with this action may be approved automatically, which nobody has signed."""
+    return replace(tx, proposal=None) if tx.proposal else tx
 
 
 def _describe_moved(tx: Transaction, item: ServiceItem, rule: Action, moved: Case) -> CaseView:

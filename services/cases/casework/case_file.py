@@ -37,6 +37,7 @@ from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.commands import may_ask
 from services.cases.casework.erasure.access import may_erase
 from services.cases.casework.second_officer_confirmation import queries as confirmation_queries
+from services.cases.casework.signing.queries import describe_signing
 from services.cases.casework.statutory_dates import add_statutory_dates
 from services.cases.casework.step_records.queries import records_for
 from services.cases.casework.undo_entry.undoable import find_undoable
@@ -309,6 +310,8 @@ def file_of(
     file["may_request_account"] = Missing(text=ACCOUNT_REQUEST) in named
     if "request_correction" in actions and case.asked_at:
         file["again"] = _requestable_again(checklist, requested_rows.remaining(named, item.form, form))
+    if signing := describe_signing(tx, case):
+        file["signing"] = signing
     _add_due_documents(tx, file, case, checklist)
     if case.status in states.ENDED and roles.is_competent(tx.actor, case):
         file["may_export"] = True
@@ -338,7 +341,9 @@ def get_result_draft(tx: Transaction, number: str, purpose: str | None = None) -
 
 def _add_due_documents(tx: Transaction, file: CaseFile, case: Case, checklist: Checklist) -> None:
     actions = file["actions"]
-    if "accept" in actions or "accept_provisionally" in actions or (case.reopened_at and "approve" in actions):
+    proposals = file["signing"]["earlier"] if "signing" in file else []
+    follows_refusal = case.reopened_at or any(proposal["action"] == "refuse" for proposal in proposals)
+    if "accept" in actions or "accept_provisionally" in actions or (follows_refusal and "approve" in actions):
         file["unseen"] = checklist.unseen
     if case.status in states.OPEN and _works_on(tx, case):
         file["unobtained"] = list_unobtained(checklist, case)
@@ -525,7 +530,7 @@ def _for_staff(
         "decisions": [
             name
             for name in one_step_decision_path.DECISIONS
-            if one_step_decision_path.actions_to(name, tx.actor, case, procedure)
+            if not case.is_proposed and one_step_decision_path.actions_to(name, tx.actor, case, procedure)
         ],
     }
 

@@ -109,6 +109,13 @@ def decide_at_once(
     entry in the history. If one is not possible, none is done. The `note` is saved with the decision, and the `details`
     with the acceptance, except those `_OF_DECISION`.
     """
+    of_decision = accept_for_decision(tx, number, name, details=details, versions=versions)
+    action = one_step_decision_path.DECISIONS[name]
+    return act_on_case(tx, number, action, note=note, details=of_decision, versions=ANY_VERSION)
+
+
+def accept_for_decision(tx: Transaction, number: str, name: str, *, details: object, versions: Versions) -> object:
+    """Accept the case if it needs that, and return the details that are left for the decision."""
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     procedure = conditional_steps.load_procedure(tx, tx.item(case.item, case.item_version), case)
     parts = require_person(tx.actor, case, one_step_decision_path.DECISIONS[name])
@@ -117,11 +124,14 @@ def decide_at_once(
     if not steps:
         raise _refusal(tx, case, name, parts, procedure)
     if "accept" not in steps:
-        return act_on_case(tx, number, steps[-1], note=note, details=details, versions=ANY_VERSION)
+        return details
     act_on_case(tx, number, "accept", details=details, versions=ANY_VERSION, next_decision=ACTIONS[steps[-1]].decision)
+    return select_decision_details(details) or None
+
+
+def select_decision_details(details: object) -> dict[str, object]:
     given = details if isinstance(details, dict) else {}
-    of_decision = {name: given[name] for name in _OF_DECISION if given.get(name) is not None}
-    return act_on_case(tx, number, steps[-1], note=note, details=of_decision or None, versions=ANY_VERSION)
+    return {name: given[name] for name in _OF_DECISION if given.get(name) is not None}
 
 
 def _refusal(tx: Transaction, case: Case, name: str, parts: list[str], procedure: Procedure) -> Exception:

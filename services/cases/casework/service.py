@@ -27,6 +27,7 @@ from services.cases.casework.progress.service import ProgressEntrypoints
 from services.cases.casework.reminders.service import ReminderEntrypoints
 from services.cases.casework.result_entries.commands import save_entries
 from services.cases.casework.second_officer_confirmation.service import SecondOfficerEntrypoints
+from services.cases.casework.signing.service import SigningEntrypoints
 from services.cases.casework.standard_texts.service import StandardTextEntrypoints
 from services.cases.casework.step_records.commands import save_step_record
 from services.cases.casework.undo_entry.service import UndoEntrypoints
@@ -50,6 +51,7 @@ class CaseworkEntrypoints(
     ProgressEntrypoints,
     ReminderEntrypoints,
     SecondOfficerEntrypoints,
+    SigningEntrypoints,
     StandardTextEntrypoints,
     UndoEntrypoints,
 ):

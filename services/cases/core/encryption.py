@@ -18,6 +18,7 @@ FORMS: Final = "onehall.cases.forms"
 FOR_WHOM: Final = "onehall.cases.for-whom"
 RESULTS: Final = "onehall.cases.results"
 RESULT_ENTRIES: Final = "onehall.cases.result-entries"
+PROPOSALS: Final = "onehall.cases.proposals"
 EVIDENCE: Final = "onehall.cases.evidence"
 ADDRESSES: Final = "onehall.cases.addresses"
 STEPS: Final = "onehall.cases.step-records"
@@ -53,6 +54,7 @@ class Ciphers:
     for_whom: DataCipher
     results: DataCipher
     result_entries: DataCipher
+    proposals: DataCipher
     evidence: DataCipher
     addresses: DataCipher
     steps: DataCipher
@@ -80,6 +82,7 @@ def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
         for_whom=DataCipher(key, FOR_WHOM, other_key),
         results=DataCipher(key, RESULTS, other_key),
         result_entries=DataCipher(key, RESULT_ENTRIES, other_key),
+        proposals=DataCipher(key, PROPOSALS, other_key),
         evidence=DataCipher(key, EVIDENCE, other_key),
         addresses=DataCipher(key, ADDRESSES, other_key),
         steps=DataCipher(key, STEPS, other_key),

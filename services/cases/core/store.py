@@ -51,6 +51,7 @@ from services.cases.core.case_columns import FIELDS, STORED, select_case, select
 from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.forms import loader as form_loader
 from services.cases.core.forms import store as form_store
+from services.cases.core.signing import voiding
 from services.cases.core.texts import entries as entry_texts
 from services.cases.core.texts import store as text_store
 from services.cases.core.transaction import Transaction
@@ -270,7 +271,7 @@ _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history W
 _IMMUTABLE = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
     *("joint_item", "language", "partner", "agents", "is_identified", "is_by_representative"),
-    *("stated_code", "stated_company", "is_for_township", "is_automatic", "referral_reasons"),
+    *("stated_code", "stated_company", "is_for_township", "is_automatic", "referral_reasons", "is_proposed"),
 )
 """The columns that no action writes after the filing. All others may change."""
 _MUTABLE = tuple(name for name in STORED if name not in _IMMUTABLE)
@@ -702,6 +703,7 @@ def save_change(tx: Transaction, change: Change, note: str | None = None) -> Non
         ]
         session.execute(_ADD_ENTRY, text_store.save_entry_texts(tx, entries))
     add_events(session, change)
+    voiding.follow_change(tx, change)
 
 
 def add_events(session: Session, change: Change) -> None:

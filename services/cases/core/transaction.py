@@ -22,6 +22,7 @@ from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGIO
 from services.cases.core.clerk_reach import with_lookups
 from services.cases.core.encryption import Ciphers
 from services.cases.core.grounds.domain import Grounds
+from services.cases.core.signing.proposal_domain import ProposalRun
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import RULES, Rules
 
@@ -60,6 +61,8 @@ class Transaction:
     asked_by: str | None = None
     automatic_grounds: Grounds | None = None
     """What an automatic approval has found. It is no detail of the action, because API clients send those."""
+    proposal: ProposalRun | None = None
+    """Set while a decision is proposed, reviewed or signed."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "actor", with_lookups(self.session, self.actor, self.now))
@@ -81,6 +84,10 @@ class Transaction:
     def open_item(self, code: str, version: int | None) -> ServiceItem | None:
         """Return an item in this version if its form can still be filed, although there may be a newer one."""
         return VERSIONS.find_open(self.session, self.catalogue, code, version) if version else None
+
+    def as_author(self) -> Self:
+        """Return the transaction of the officer whose decision runs. At a signature, they have proposed it."""
+        return self.acting_as(self.proposal.author) if self.proposal else self
 
     def acting_as(self, actor: Actor) -> Self:
         """Return the same transaction with another actor."""

@@ -520,6 +520,7 @@ CREATE TABLE cases (
     is_by_representative boolean DEFAULT false NOT NULL,
     held_until date,
     signing_floor integer DEFAULT 1 NOT NULL,
+    is_proposed boolean DEFAULT false NOT NULL,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1308,6 +1309,35 @@ CREATE TABLE proof_seals (
     refused_since timestamp with time zone
 );
 
+CREATE TABLE proposals (
+    id uuid NOT NULL,
+    serial bigint NOT NULL,
+    number text NOT NULL,
+    action text NOT NULL,
+    needs_review boolean NOT NULL,
+    waits_for text NOT NULL,
+    excluded text[] NOT NULL,
+    sequence integer NOT NULL,
+    proposed_by text NOT NULL,
+    proposed_at timestamp with time zone NOT NULL,
+    reviewed_by text,
+    reviewed_at timestamp with time zone,
+    ended_by text,
+    ended_at timestamp with time zone,
+    outcome text,
+    cause text,
+    content bytea
+);
+
+ALTER TABLE proposals ALTER COLUMN serial ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME proposals_serial_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+
 CREATE TABLE published_items (
     code text NOT NULL,
     version integer NOT NULL
@@ -1828,7 +1858,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0185');
+INSERT INTO alembic_version VALUES ('0186');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2200,6 +2230,9 @@ ALTER TABLE ONLY progress_access
 ALTER TABLE ONLY proof_seals
     ADD CONSTRAINT proof_seals_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY proposals
+    ADD CONSTRAINT proposals_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY published_items
     ADD CONSTRAINT published_items_pkey PRIMARY KEY (code);
 
@@ -2530,6 +2563,10 @@ CREATE INDEX outbox_unsent ON ONLY outbox USING btree (id) WHERE ("position" IS 
 
 CREATE INDEX proof_seals_due ON proof_seals USING btree (next_at) WHERE (next_at IS NOT NULL);
 
+CREATE INDEX proposals_of_case ON proposals USING btree (number, serial);
+
+CREATE UNIQUE INDEX proposals_open ON proposals USING btree (number) WHERE (ended_at IS NULL);
+
 CREATE INDEX queue_requests_open ON queue_requests USING btree (requested_at) WHERE (finished_at IS NULL);
 
 CREATE INDEX rate_limits_full ON rate_limits USING btree (full_at);
@@ -2760,6 +2797,9 @@ ALTER TABLE ONLY opinions
 
 ALTER TABLE ONLY progress_access
     ADD CONSTRAINT progress_access_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
+
+ALTER TABLE ONLY proposals
+    ADD CONSTRAINT proposals_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
 
 ALTER TABLE ONLY published_items
     ADD CONSTRAINT published_items_code_version_fkey FOREIGN KEY (code, version) REFERENCES item_versions(code, version);

@@ -17,6 +17,7 @@ from services.cases.casework.erasure.store import Erasure
 from services.cases.casework.erasure.texts import TextTarget, erase_text, list_texts
 from services.cases.core import access_log, locking_and_history
 from services.cases.core.handling import assignable_officers
+from services.cases.core.signing import voiding
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.results import erasure as result_erasure
@@ -133,6 +134,7 @@ def _withdraw_proposals(tx: Transaction, case: Case, key: str) -> None:
 
 def _record_gap(tx: Transaction, case: Case, agreed: Erasure, actor: Actor) -> None:
     store.save(tx.session, replace(agreed, status="erased", erased_at=tx.now))
+    voiding.follow_erasure(tx, case)
     if not agreed.place["is_internal"]:
         kind, _, file_id = agreed.target.partition(".")
         facts = {"file": file_id} if kind == "file" else {}

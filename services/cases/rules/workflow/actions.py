@@ -86,6 +86,14 @@ def act(
     return change_of(action, context)
 
 
+def act_by_signature(case: Case, author: Actor, name: str, *, signer: Actor, **arguments: Any) -> Change:
+    """Do what `act` does, in the signer's name. The `author` of the proposal must be allowed to decide in this
+    step, and it does not matter who has the case by now."""
+    change = act(replace(case, assignee=None), author, name, **arguments)
+    signed = replace(change.case, assignee=case.assignee)
+    return replace(change, case=signed, actor=signer.as_staff(states.OFFICER), before=case)
+
+
 def _waits_twice(case: Case, procedure: Procedure) -> bool:
     """Return whether another step of the applicant directly follows the one that is awaited. Without a version, the
     retry of a confirmation would confirm that one, too."""

@@ -128,6 +128,8 @@ class Case:
     """Whether it was approved automatically at its filing. This stays true if an officer reopens it."""
     referral_reasons: str | None = None
     """Why an automatic service has left it to an officer, separated by spaces. Only staff may read them."""
+    is_proposed: bool = False
+    """Whether a decision waits for its review or signature. Only officers may learn that."""
     promised_extension: int = 0
     statutory_extension: int = 0
     """The days that an extension has added to each limit, in the unit of the item. A reopened case keeps them."""

@@ -26,6 +26,8 @@ from services.cases.core.grounds import store as grounds
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.offers import list_store
 from services.cases.core.offers.domain import OfferList
+from services.cases.core.signing import proposal_domain as proposals
+from services.cases.core.signing import proposal_store
 from services.cases.core.texts import store as text_store
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.evidence import form_comparison
@@ -326,6 +328,10 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(request
         step_records.save(session, cipher_for(encryption.STEPS, COOKIE_KEY), result, (2, "inspect"), record)
         typed = result_entries.SavedEntries({"digest": "", "inputs": {}, "ticks": []}, "a", 1)
         result_entries.save(session, cipher_for(encryption.RESULT_ENTRIES, COOKIE_KEY), result, typed)
+        decision = proposals.Decision({}, proposals.Term(), "", "", [], [], None, None)
+        proposed = proposals.Content({}, proposals.Request(None, {}), decision)
+        proposal = proposals.Proposal(result, result, "approve", False, "signer", [], 1, "a", NOW, content=proposed)
+        proposal_store.save(session, cipher_for(encryption.PROPOSALS, COOKIE_KEY), proposal)
         notices.insert(session, cipher_for(encryption.NOTICES, COOKIE_KEY), result, 2, {})
         forms = form_versions.Forms({}, {})
         form_versions.add_for_case(session, cipher_for(encryption.FORM_VERSIONS, COOKIE_KEY), result, 2, forms)

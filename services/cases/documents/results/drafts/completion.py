@@ -88,6 +88,9 @@ def _require_unchanged(tx: Transaction, shown: Draft, entered: Mapping[str, Any]
         if photo := photos.find_draft_photo(handed_in, shown.result, shown.basis.item):
             digests.append(proposal.add_photo(digest, photo))
             photos.prevent_replacement(tx, handed_in, photo)
+    if tx.proposal and tx.proposal.saved:
+        # This digest may have changed overnight. The proposal has one of the completed draft (`completed`).
+        return
     if entered is not None and entered.get("digest") not in digests:
         raise InvalidInput([make_fault("digest", "draftChanged")])
 

@@ -1,0 +1,36 @@
+"""Who may act on an open proposal."""
+
+from __future__ import annotations
+
+from services.cases.core.signing.people import list_able
+from services.cases.core.signing.proposal_domain import Proposal
+from services.cases.core.signing.requirement import find_requirement
+from services.cases.core.transaction import Transaction
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.case import Case
+
+
+def is_officer_in_person(tx: Transaction, case: Case) -> bool:
+    return tx.actor.program is None and roles.is_staff(tx.actor) and roles.is_officer(tx.actor, case)
+
+
+def is_eligible(tx: Transaction, case: Case, proposal: Proposal) -> bool:
+    """Return whether the actor may pass or sign it, whichever it waits for, or send it back."""
+    if not (is_officer_in_person(tx, case) and roles.is_competent(tx.actor, case)):
+        return False
+    return tx.actor.subject in _list_named(tx, case, proposal)
+
+
+def list_eligible(tx: Transaction, case: Case, proposal: Proposal) -> list[str]:
+    return list_able(tx, case, _list_named(tx, case, proposal))
+
+
+def _list_named(tx: Transaction, case: Case, proposal: Proposal) -> list[str]:
+    requirement = find_requirement(tx, case)
+    return proposal.list_eligible(requirement.reviewers, requirement.signers)
+
+
+def may_withdraw(tx: Transaction, case: Case, proposal: Proposal) -> bool:
+    """Whoever takes the case over from an absent officer may withdraw their proposal."""
+    is_theirs = proposal.proposed_by == tx.actor.hand or case.assignee in (None, tx.actor.hand)
+    return is_theirs and is_officer_in_person(tx, case)

@@ -1,0 +1,60 @@
+"""The proposals of one case, and those that wait for the reader's signature."""
+
+from __future__ import annotations
+
+from chassis.domain.responses.proposals import MAX_SIGNED_AT_ONCE, ProposalsToSign, ProposalToSign, SigningView
+from onehall.contracts.errors import NotPermitted
+from services.cases.casework.signing import access
+from services.cases.casework.signing.views import ProposalPresenter
+from services.cases.core import access_log
+from services.cases.core.signing import proposal_store
+from services.cases.core.signing.proposal_domain import Proposal
+from services.cases.core.signing.requirement import find_requirement
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view
+from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow.case import Case
+
+
+def describe_signing(tx: Transaction, case: Case) -> SigningView | None:
+    """Only officers learn of proposals. A case without a rule costs no statement."""
+    if not access.is_officer_in_person(tx, case):
+        return None
+    requirement = find_requirement(tx, case)
+    if not (requirement.needs_signature or case.is_proposed):
+        return None
+    proposals = proposal_store.list_of_case(tx, case.number)
+    waiting = next((proposal for proposal in proposals if proposal.outcome is None), None)
+    eligible = access.list_eligible(tx, case, waiting) if waiting else []
+    presenter = ProposalPresenter(tx, proposals, eligible)
+    return SigningView(
+        is_required=requirement.needs_signature,
+        needs_review=requirement.needs_review,
+        proposal=presenter.describe(case, waiting) if waiting else None,
+        eligible=[presenter.names.get(account) for account in eligible],
+        earlier=[presenter.describe(case, proposal) for proposal in proposals if proposal is not waiting],
+    )
+
+
+def list_proposals_to_sign(tx: Transaction) -> ProposalsToSign:
+    """The access to each case is logged. Raise `NotPermitted` for anybody but officers."""
+    if not (roles.is_staff(tx.actor) and tx.actor.has_role(states.OFFICER)) or roles.is_api_client(tx.actor):
+        raise NotPermitted("list_proposals_to_sign")
+    together: list[tuple[Proposal, Case]] = []
+    single: list[tuple[Proposal, Case]] = []
+    for proposal, case in proposal_store.list_awaiting_signature(tx):
+        if access.is_eligible(tx, case, proposal):
+            group = single if proposal.is_signed_singly else together
+            group.append((proposal, case))
+    has_more = max(len(together), len(single)) > MAX_SIGNED_AT_ONCE
+    together = together[:MAX_SIGNED_AT_ONCE]
+    single = single[:MAX_SIGNED_AT_ONCE]
+    presenter = ProposalPresenter(tx, [proposal for proposal, _ in together + single])
+    access_log.log_officer_access(tx, [case for _, case in together + single])
+
+    def describe(proposal: Proposal, case: Case) -> ProposalToSign:
+        return ProposalToSign(case=case_view(tx, case), proposal=presenter.describe(case, proposal))
+
+    return ProposalsToSign(
+        items=[describe(*row) for row in together], single=[describe(*row) for row in single], has_more=has_more
+    )
