@@ -295,6 +295,7 @@ among the exception's arguments."""
 _DETAIL_OF_NEED = {
     errors.SECOND_OFFICER: "problem.second-officer",
     errors.SIGNATURE: "problem.signature",
+    errors.SIGNER: "problem.signer",
     errors.ANOTHER_OFFICER: "problem.another-officer",
     errors.ASSIGNMENT: "problem.not-assigned",
     errors.APPLICANT: "problem.only-applicant",

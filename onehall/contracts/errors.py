@@ -44,6 +44,8 @@ SECOND_OFFICER = "second-officer"
 SIGNATURE = "signature"
 """An argument of `NotPermitted`: the office's rule leaves this decision to a signer."""
 
+SIGNER = "signer"
+"""An argument of `NotPermitted`: under the office's signing rule, only a signer may confirm this."""
 
 ANOTHER_OFFICER = "another-officer"
 """An argument of `NotPermitted`: the caller has done the previous step, and this one needs somebody else."""

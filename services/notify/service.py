@@ -102,7 +102,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
         *("work.given", "work.basis-lost", "work.escalating", "work.escalated"),
         *("work.opinion-wanted", "work.opinion-given", "work.opinion-missed", "work.opinion-ended"),
         *("work.appointment-off", "work.call-wanted", "work.seal-refused"),
-        *("work.review-wanted", "work.signature-wanted"),
+        *("work.review-wanted", "work.signature-wanted", "work.confirmation-wanted"),
         *("work.proposal-urgent", "work.proposal-returned", "work.proposal-void"),
     )
     def on_work_notice(self, session: Session, envelope: Envelope) -> None:

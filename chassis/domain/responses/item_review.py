@@ -66,7 +66,8 @@ class ScheduledChange(TypedDict):
 class ItemReview(TypedDict):
     """`items` has what publishing would change, and `meanwhile` what was published otherwise since the draft began.
     `ended` says how the last review of this draft ended: `returned` with a `reason`, or `failed`. `companions` names
-    the services that are published with it, and `awaited` the departments that have yet to agree."""
+    the services that are published with it, and `awaited` the departments that have yet to agree. `needs_signer`
+    says that the change lets the service be decided without the signature that its office requires."""
 
     draft: ItemDraft
     name: dict[str, str] | str
@@ -87,6 +88,7 @@ class ItemReview(TypedDict):
     scheduled: NotRequired[list[ScheduledChange]]
     removed_regions: NotRequired[list[str]]
     bookings: NotRequired[int]
+    needs_signer: NotRequired[bool]
 
 
 class ItemVersion(Comparison):

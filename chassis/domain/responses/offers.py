@@ -99,7 +99,8 @@ class Overlap(TypedDict):
 
 
 class ListDetail(ListSummary):
-    """`overlaps` is None while a key rotation keeps the lists from being compared."""
+    """`overlaps` is None while a key rotation keeps the lists from being compared. `lacks_signer` says that only a
+    signer may approve the list, and that the reader is none."""
 
     uploaded_by: str | None
     approved_by: str | None
@@ -111,6 +112,7 @@ class ListDetail(ListSummary):
     next_line: int | None
     is_own: bool
     may_cancel: bool
+    lacks_signer: NotRequired[bool]
 
 
 class OfferView(TypedDict):

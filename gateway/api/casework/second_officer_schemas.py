@@ -35,6 +35,7 @@ class SecondOfficerRequest(BaseModel):
     asked_by: str | None = Field(description="the name of the officer who asks, if it is known")
     is_own: bool
     may_confirm: bool = Field(description="whether you are the colleague who may confirm this")
+    needs_signer: bool = Field(default=False, description="whether only one of the office's signers may confirm this")
 
 
 class CaseToConfirm(Case):

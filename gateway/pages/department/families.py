@@ -17,7 +17,7 @@ from gateway.pages.department.item_opening import Count, PageNumber
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
-from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
+from onehall.contracts.errors import SIGNER, ActionNotAllowed, Fault, InvalidInput, NotFound
 
 HERE: Final = f"{document_links.HERE}/families"
 router = Router(prefix=HERE)
@@ -131,7 +131,8 @@ def _translate_member(page: Page, member: FamilyMember) -> FamilyMember:
 async def _show_conflict(page: Page, at: Position, error: NotFound | ActionNotAllowed) -> Response:
     if isinstance(error, NotFound):
         return await _show_list(page, at, 409, page.translate("links.changed"))
-    return await _show_list(page, at, 409, page.translate("families.foreign"))
+    reason = "families.signer" if SIGNER in error.args else "families.foreign"
+    return await _show_list(page, at, 409, page.translate(reason))
 
 
 async def _show_list(

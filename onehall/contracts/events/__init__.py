@@ -128,6 +128,7 @@ from onehall.contracts.events.messages import (
     MessageWaiting,
 )
 from onehall.contracts.events.proposals import (
+    ConfirmationWanted,
     ProposalReturned,
     ProposalUrgent,
     ProposalVoid,
@@ -278,6 +279,7 @@ EVENTS: tuple[type[Event], ...] = (
     ProposalReturned,
     ProposalUrgent,
     ProposalVoid,
+    ConfirmationWanted,
     ReviewWanted,
     SignatureWanted,
     SignerLacking,
@@ -445,6 +447,7 @@ __all__ = [
     "CompanyChanged",
     "CompanyMembersChanged",
     "CompanyStated",
+    "ConfirmationWanted",
     "ContentErased",
     "CorrectionRequested",
     "DataViewed",

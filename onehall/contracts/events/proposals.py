@@ -40,3 +40,9 @@ class ProposalVoid(WorkNotice):
     """The officer's proposal can no longer be signed, because the case or the office's rule has changed."""
 
     type = "work.proposal-void"
+
+
+class ConfirmationWanted(WorkNotice):
+    """An officer wants to take back a decision, and a signer has to confirm that. Each gets an event of their own."""
+
+    type = "work.confirmation-wanted"

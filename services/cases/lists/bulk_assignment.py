@@ -8,6 +8,7 @@ from typing import Any, Final
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers, staff_notifications
+from services.cases.core.signing.case_systems import can_assign_to_system
 from services.cases.core.transaction import Transaction
 from services.cases.lists import officers, worklist
 from services.cases.rules.case_number import is_case_number
@@ -56,7 +57,7 @@ def assign_cases(
         if case is not None and case.assignee in given:
             continue
         # take the colleague who has been given the fewest cases so far
-        possible = (each for each in colleagues if each in takers[number] and not _is_barred(tx, each, case))
+        possible = (each for each in colleagues if _can_take(tx, each, case, takers[number]))
         taker = min(possible, key=lambda each: len(given[each]), default=None)
         is_system = takers[number].get(taker or "", False)
         change = _assign(tx, case, taker, read, is_system) if case is not None and taker is not None else None
@@ -69,8 +70,13 @@ def assign_cases(
     return {"given": {account: len(changes) for account, changes in given.items()}, "left": left, "next": next_cursor}
 
 
-def _is_barred(tx: Transaction, account: str, case: Case | None) -> bool:
-    return case is not None and step_rules.is_barred(account, case, tx.item(case.item, case.item_version).procedure)
+def _can_take(tx: Transaction, account: str, case: Case | None, takers: Mapping[str, bool]) -> bool:
+    """`takers` says of each account that is competent for the case whether it is a system."""
+    if case is None or account not in takers:
+        return False
+    if takers[account] and not can_assign_to_system(tx, case, account):
+        return False
+    return not step_rules.is_barred(account, case, tx.item(case.item, case.item_version).procedure)
 
 
 def _assign(tx: Transaction, case: Case, taker: str, read: Versions, is_system: bool) -> Change | None:

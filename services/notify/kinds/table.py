@@ -360,6 +360,7 @@ TO_STAFF: Final = _by_name(
          true_while=_OPEN),
     Kind("work.proposal-void", WORK, Audience.OFFICER, pages.CASE, fields.CASE, Reference.CASE,
          true_while=_OPEN),
+    Kind("work.confirmation-wanted", WORK, Audience.OFFICER, pages.CASE, fields.CASE, Reference.CASE),
     Kind("work.signer-lacking", ACTION, Audience.SUPERVISORS, pages.SIGNING_RULE, fields.CASE, Reference.CASE,
          true_while=_IN_HAND),
     Kind("work.opinion-wanted", WORK, Audience.OFFICER, pages.CASE, fields.CASE, Reference.CASE,

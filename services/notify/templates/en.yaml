@@ -196,6 +196,7 @@ short-subjects:
   work.proposal-urgent: Review or sign today
   work.proposal-returned: Proposal sent back
   work.proposal-void: Proposal is void
+  work.confirmation-wanted: Request to confirm
   work.signer-lacking: Nobody can sign
   work.opinion-wanted: Opinion wanted
   work.opinion-wanted-department: Opinion wanted
@@ -506,6 +507,13 @@ events:
       Your proposed decision on case {{ number }} ("{{ item }}") can no longer be signed, because something has changed since you proposed it.
 
       Please check the case. If it still needs a decision, propose again.
+
+  work.confirmation-wanted:
+    subject: "Please confirm or decline: {{ item }} ({{ number }})"
+    body: |
+      A colleague wants to take back the decision on case {{ number }} ("{{ item }}"). That needs a signer.
+
+      Open the case to read why, then confirm or decline. If there are several signers, one of you is enough.
 
   work.signer-lacking:
     subject: "Nobody can review or sign: {{ item }} ({{ number }})"

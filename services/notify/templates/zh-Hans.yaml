@@ -360,6 +360,13 @@ events:
 
       请核对办件。仍需作出决定的，请重新提交。
 
+  work.confirmation-wanted:
+    subject: "请确认是否收回决定：{{ item }}（{{ number }}）"
+    body: |
+      一位同事提请收回“{{ item }}”的办件 {{ number }} 的决定，需要签发人确认。
+
+      请在办件页面查看理由，再决定是否同意。有多名签发人的，一人确认即可。
+
   work.signer-lacking:
     subject: "无人可以审核或签发：{{ item }}（{{ number }}）"
     body: |

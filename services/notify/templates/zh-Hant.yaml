@@ -360,6 +360,13 @@ events:
 
       請核對辦件。仍需作出決定的，請重新提交。
 
+  work.confirmation-wanted:
+    subject: "請確認是否收回決定：{{ item }}（{{ number }}）"
+    body: |
+      一位同事提請收回「{{ item }}」的辦件 {{ number }} 的決定，需要簽發人確認。
+
+      請在辦件頁面查看理由，再決定是否同意。有多名簽發人的，一人確認即可。
+
   work.signer-lacking:
     subject: "無人可以審核或簽發：{{ item }}（{{ number }}）"
     body: |

@@ -7,13 +7,17 @@ import uuid
 from dataclasses import replace
 
 from chassis.domain.text_placeholders import UNREADABLE
-from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from onehall.contracts.errors import SIGNER, ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from services.cases.casework.case_actions import act_on_case
 from services.cases.core import locking_and_history
 from services.cases.core.handling.staff_version_conflicts import reporting_changes, versions_read
 from services.cases.core.second_officer import store
 from services.cases.core.second_officer.domain import ACTIONS, REOPEN, REVOKE, UNTRUE, Request
 from services.cases.core.second_officer.requirement import needs_second_officer
+from services.cases.core.signing.confirmation import can_confirm
+from services.cases.core.signing.notifications import ask_to_confirm
+from services.cases.core.signing.people import list_able
+from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.documents.declarations import verification
 from services.cases.documents.results import commands as results
@@ -52,6 +56,8 @@ def ask(
     code = str(reason) if act == REVOKE else None
     request = Request(str(uuid.uuid4()), case.number, str(act), code, note_text, tx.actor.hand, tx.now)
     store.add(tx, case, request)
+    signers = [account for account in find_requirement(tx, case).signers if account != tx.actor.subject]
+    ask_to_confirm(tx, case, list_able(tx, case, signers))
     return request.id
 
 
@@ -71,7 +77,8 @@ def confirm(tx: Transaction, number: str, request_id: object, versions: Versions
     """Do what a colleague has asked for. The applicant reads the colleague's reason.
 
     `versions` are those of the case that the officer has read. Only another officer of the department that decides may
-    confirm. Raise `NotFound`, `NotPermitted`, `CaseChanged`, or `ActionNotAllowed` if this request is no longer open.
+    confirm, and under a signing rule only a signer. Raise `NotFound`, `NotPermitted`, `CaseChanged`, or
+    `ActionNotAllowed` if this request is no longer open.
     """
     case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), str(number)[:64])
     roles.require_visible(tx.actor, case)
@@ -80,6 +87,8 @@ def confirm(tx: Transaction, number: str, request_id: object, versions: Versions
     request = _require_waiting(tx, case, request_id, CONFIRM)
     if request.asked_by == tx.actor.hand:
         raise NotPermitted(CONFIRM)
+    if not can_confirm(find_requirement(tx, case), tx.actor.subject, request.asked_by):
+        raise NotPermitted(CONFIRM, SIGNER)
     if request.note == UNREADABLE:
         # the applicant is owed the reason, so the colleague has to ask again
         raise ActionNotAllowed(CONFIRM, case.status)

@@ -15,6 +15,8 @@ from services.cases.core.handling import assignable_officers
 from services.cases.core.second_officer import store
 from services.cases.core.second_officer.domain import REOPEN, UNTRUE, Request
 from services.cases.core.second_officer.requirement import needs_second_officer
+from services.cases.core.signing.confirmation import can_confirm
+from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.rules.case_number import is_case_number
@@ -81,6 +83,9 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
 
 def _request_view(tx: Transaction, case: Case, request: Request, names: Mapping[str, str]) -> dict[str, Any]:
     is_own = request.asked_by == tx.actor.hand
+    requirement = find_requirement(tx, case)
+    is_colleague = not is_own and roles.is_competent(tx.actor, case)
+    is_entitled = is_colleague and can_confirm(requirement, tx.actor.subject, request.asked_by)
     return {
         "id": request.id,
         "act": request.act,
@@ -89,5 +94,6 @@ def _request_view(tx: Transaction, case: Case, request: Request, names: Mapping[
         "asked_at": time_view(request.asked_at),
         "is_own": is_own,
         "asked_by": names.get(request.asked_by),
-        "may_confirm": not is_own and roles.is_competent(tx.actor, case) and request.note != UNREADABLE,
+        "may_confirm": is_entitled and request.note != UNREADABLE,
+        "needs_signer": requirement.needs_signature and requirement.signers != (request.asked_by,),
     }

@@ -836,6 +836,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "提交以後，這個事項另有更新，請看過差異後重新提交",
         "the service was updated after the draft was submitted; read the difference and submit it again",
     ),
+    "edit-signer": (
+        "修改后，该事项的决定可以不经签发，所以需要由签发人审核发布",
+        "修改後，該事項的決定可以不經簽發，所以需要由簽發人審核發佈",
+        "after this change, the service can be decided without a signature, so a signer has to approve it",
+    ),
     "edit-foreign": (
         "这属于其他部门，只能由运维人员设置",
         "這屬於其他部門，只能由運維人員設置",

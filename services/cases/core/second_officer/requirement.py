@@ -8,6 +8,7 @@ from collections.abc import Collection
 from onehall.contracts.errors import SECOND_OFFICER, NotPermitted
 from services.cases.core.second_officer import store
 from services.cases.core.second_officer.domain import ACTIONS, UNTRUE
+from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
@@ -28,13 +29,20 @@ def needs_second_officer(tx: Transaction, case: Case, action: str, *, is_mistake
     has approved by mistake (`is_mistake`) may undo that for some minutes, unless the result was already given out. A
     finding that a declaration is untrue bars the applicant for years, so it is never only the correction of a mistake.
     Reopening a case cancels such a finding, or a revocation, so it needs as many officers as these did.
+
+    Under a signing rule, a supervisor acts alone only as a signer, and only a signer takes back a refusal alone.
     """
-    if tx.asked_by is not None or _is_supervisor(tx, case):
+    if tx.asked_by is not None:
+        return False
+    lacks_signer = _lacks_signer(tx, case)
+    if _is_supervisor(tx, case) and not lacks_signer:
         return False
     if action == UNTRUE:
         return True
-    if case.status != states.CLOSED or case.decision != "approved":
+    if case.status != states.CLOSED:
         return False
+    if case.decision != "approved":
+        return lacks_signer
     approval = store.load_approval(tx.session, case.number)
     if approval is None or approval.is_sanctioned:
         return True
@@ -48,11 +56,21 @@ def may_displace(tx: Transaction, case: Case) -> bool:
     that is valid for longer.
 
     One officer may reopen a refusal. If they could then do this, too, any old case would let them end a certificate
-    alone, without the applicant having asked for anything.
+    alone, without the applicant having asked for anything. Under a signing rule, nobody approves alone.
     """
     if case.reopened_at is None or _is_supervisor(tx, case):
         return True
+    if tx.actor.program is None and find_requirement(tx, case).needs_signature:
+        return True
     return store.load_lone_reopener(tx.session, case.number) != tx.actor.hand
+
+
+def _lacks_signer(tx: Transaction, case: Case) -> bool:
+    """A department's own system has its own chain of signatures."""
+    if tx.actor.program is not None:
+        return False
+    requirement = find_requirement(tx, case)
+    return requirement.needs_signature and tx.actor.subject not in requirement.signers
 
 
 def _is_supervisor(tx: Transaction, case: Case) -> bool:

@@ -7,6 +7,7 @@ from collections.abc import Collection
 
 from chassis.messaging import outbox
 from onehall.contracts.events import (
+    ConfirmationWanted,
     ProposalReturned,
     ProposalUrgent,
     ProposalVoid,
@@ -39,6 +40,12 @@ def notify_void(tx: Transaction, case: Case, officer: str) -> None:
     """An officer who voids their own proposal sees that on the case's page."""
     if officer != tx.actor.hand:
         _add(tx, ProposalVoid, case, officer)
+
+
+def ask_to_confirm(tx: Transaction, case: Case, signers: Collection[str]) -> None:
+    """Notify the signers of a colleague's request to take a decision back (`second_officer`)."""
+    for account in sorted(signers):
+        _add(tx, ConfirmationWanted, case, account)
 
 
 def _notify_level(tx: Transaction, event: type[WorkNotice], case: Case, eligible: Collection[str]) -> None:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Final, cast
 
 from chassis.domain.responses.families import EFFECTS, Family, FamilyChanges, FamilyList, FamilyMember, MemberDetail
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.errors import SIGNER, ActionNotAllowed, InvalidInput, NotFound
 from onehall.contracts.regions import is_competent
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.document_kinds import shipped
@@ -28,6 +28,7 @@ from services.cases.item_editing.linking.family_rows import (
     name_type,
 )
 from services.cases.item_editing.linking.queries import decides_for_city, require_may_link
+from services.cases.item_editing.signing_exemptions import can_confirm_families
 from services.cases.rules.validation import field_error
 
 _FAMILIES_PER_PAGE: Final = 8
@@ -95,6 +96,9 @@ def confirm_family(tx: Transaction, ids: Sequence[str], changes: FamilyChanges) 
     saved = save_families(tx.session, decisions, tx.actor.subject)
     if not decides_for_city(tx.actor):
         require_own_types(tx, {link.type for link in saved.values() if link and link.type}, before)
+    confirmed = {code: link for code, link in saved.items() if link}
+    if not can_confirm_families(tx, confirmed):
+        raise ActionNotAllowed("link", SIGNER)
 
 
 def take_back_family(tx: Transaction, ids: Sequence[str]) -> None:

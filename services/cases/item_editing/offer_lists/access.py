@@ -9,6 +9,8 @@ from services.cases.core.draft_access import parse_id
 from services.cases.core.offers import list_store
 from services.cases.core.offers.domain import OfferList
 from services.cases.core.offers.matching import takes_lists
+from services.cases.core.signing.confirmation import can_confirm
+from services.cases.core.signing.requirement import find_service_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing.access import is_editor, is_officer, require_editor
 
@@ -44,6 +46,12 @@ def require_list(tx: Transaction, list_id: str) -> OfferList:
 def lock_list(tx: Transaction, list_id: str) -> OfferList:
     found = require_list(tx, list_id)
     return list_store.lock(tx.session, found.id) or found
+
+
+def lacks_signer(tx: Transaction, offer_list: OfferList) -> bool:
+    """A list decides all its cases in advance, so under a signing rule its approval is their signature."""
+    requirement = find_service_requirement(tx, tx.catalogue.get(offer_list.item))
+    return not can_confirm(requirement, tx.actor.subject, offer_list.uploaded_by)
 
 
 def can_cancel(tx: Transaction, offer_list: OfferList) -> bool:

@@ -39,6 +39,8 @@ def _find_obstacle(tx: Transaction, offer_list: OfferList, account: Mapping[str,
         return "cancelled"
     if offer_list.uploaded_by == tx.actor.subject:
         return "own"
+    if access.lacks_signer(tx, offer_list):
+        return "signer"
     if offer_list.last_day < filing_day(tx.now):
         return "ended"
     if not takes_lists(tx.catalogue, offer_list.item):

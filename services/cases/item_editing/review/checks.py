@@ -17,8 +17,9 @@ from services.cases.catalogue.source.publishing import Plan, plan_edits
 from services.cases.catalogue.validation.error_messages import item_error
 from services.cases.city.cross_region import office_gaps
 from services.cases.core.handling import staffing
+from services.cases.core.signing.rule import Requirement
 from services.cases.core.transaction import Transaction
-from services.cases.item_editing import queries
+from services.cases.item_editing import queries, signing_exemptions
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import districts
 from services.cases.item_editing.review.domain import Review
@@ -72,10 +73,30 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
             errors.append(item_error(draft.code, "", "edit-withdrawn"))
         elif draft.status != "draft" and Review.of(draft).basis not in ("", basis_of(tx, draft)):
             errors.append(item_error(draft.code, "", "edit-outdated"))
+        elif draft.status == "approved" and not _is_signed(tx, draft, plan):
+            errors.append(item_error(draft.code, "", "edit-signer"))
     if errors:
         return None, as_problems(sources[0], errors)
     warnings = as_problems(sources[0], backward_compatibility.array_warnings(tx.session, new, tx.now))
     return plan, [*problems, *(each | {"is_warning": True} for each in warnings)]
+
+
+def list_waived(tx: Transaction, draft: Draft, plan: Plan) -> list[Requirement]:
+    """Return the requirements of signing rules that the draft gets around."""
+    before = {}
+    after = []
+    for code in split_by_region(draft.source):
+        if version := plan.versions.get(code):
+            after.append(tx.catalogue.handovers.apply(version.description))
+        if code in plan.current:
+            before[code] = tx.item(code, plan.current[code].version)
+    return signing_exemptions.list_waived(tx, before, after)
+
+
+def _is_signed(tx: Transaction, draft: Draft, plan: Plan) -> bool:
+    """This runs at the publication, too, because a change that waits for its day may be older than the rule."""
+    review = Review.of(draft)
+    return signing_exemptions.can_waive(list_waived(tx, draft, plan), review.approved_by, review.submitted_by)
 
 
 def _list_opened(tx: Transaction, new: Sequence[Description], published: dict[str, ServiceItem]) -> list[ServiceItem]:

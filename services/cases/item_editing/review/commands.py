@@ -26,7 +26,7 @@ from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.core.handling import staffing
 from services.cases.core.transaction import Transaction
-from services.cases.item_editing import access, queries
+from services.cases.item_editing import access, queries, signing_exemptions
 from services.cases.item_editing import store as drafts
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import bundle_reviews, checks, districts, scheduled_changes
@@ -194,18 +194,20 @@ def _submit(tx: Transaction, draft: Draft, day: str) -> None:
     if plan:
         waiting = [companion for companion in bundle_reviews.companions(tx, draft) if companion.status == "submitted"]
         for submitted in (draft, *waiting):
-            _notify_reviewers(tx, submitted)
+            _notify_reviewers(tx, submitted, plan)
 
 
-def _notify_reviewers(tx: Transaction, draft: Draft) -> None:
+def _notify_reviewers(tx: Transaction, draft: Draft, plan: publishing.Plan) -> None:
     published = queries.published(tx, draft.code)
     regions = access.list_changed_regions(published.source if published else None, draft.source)
     code = next(
         (code for code, item in split_by_region(draft.source).items() if str(item["region"]) == regions[0]), draft.code
     )
     department = tx.places.successors.current(draft.department, regions[0], code)
+    waived = checks.list_waived(tx, draft, plan)
     for account in staffing.list_officers(tx.session, tx.places, department, regions):
-        if account not in (*draft.authors, tx.actor.subject):
+        is_entitled = signing_exemptions.can_waive(waived, account, tx.actor.subject)
+        if is_entitled and account not in (*draft.authors, tx.actor.subject):
             outbox.add(tx.session, ItemReviewWanted(str(uuid.uuid4()), account, draft.code), sequence=1, actor=tx.actor)
 
 

@@ -23,7 +23,7 @@ from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.source.publishing import plan_edits
 from services.cases.city.store import count_bookings_of
 from services.cases.core.transaction import Transaction
-from services.cases.item_editing import access, queries
+from services.cases.item_editing import access, queries, signing_exemptions
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import bundle_reviews, districts, scheduled_changes
 from services.cases.item_editing.review.changed_answers import describe_changed_answers
@@ -86,6 +86,10 @@ def get_review(tx: Transaction, code: str) -> ItemReview:
     described = [item.description for item in (*before.values(), *after.values())]
     described += [comparison["after"] for change in scheduled for comparison in change["items"]]
     removed = districts.list_removed(draft, published)
+    actions = list_actions(tx, draft, published)
+    waived = signing_exemptions.list_waived(tx, before, after.values())
+    if "approve" in actions and not signing_exemptions.can_waive(waived, tx.actor.subject, review.submitted_by):
+        actions.remove("approve")
     return {
         "draft": view,
         "scheduled": scheduled,
@@ -93,7 +97,8 @@ def get_review(tx: Transaction, code: str) -> ItemReview:
         "bookings": count_bookings_of(tx.session, removed).total(),
         "name": draft.source.get("name", draft.code),
         "may_edit": _is_permitted(access.require_editor, tx.actor),
-        "actions": list_actions(tx, draft, published),
+        "actions": actions,
+        "needs_signer": bool(waived),
         "problems": problems,
         "items": _comparisons(before, after),
         "meanwhile": _comparisons(begun, before) if is_outdated else [],

@@ -47,6 +47,7 @@ from tests.support.cases.offers import (
     open_pages,
     post_list,
 )
+from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
 from tests.support.cases.transactions import SHIPPED
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.city_workbooks import saved, workbook
@@ -575,3 +576,27 @@ def test_a_row_whose_warning_nobody_has_confirmed_is_not_on_the_sheet_to_pay(cit
     download = open_pages(city, EDITOR).get(f"/department/offers/{again}/export.xlsx")
     [_], [_], [_, row] = read_workbook(download)
     assert first in row[3]
+
+
+def test_under_a_signing_rule_a_signer_approves_the_list_and_only_referred_cases_are_signed(city):
+    set_rule(city.database, signers=[SUPERVISOR])
+    ann, bob = Person(city), Person(city)
+    offer_list = city.upload(ann)
+    url = f"/department/offers/{offer_list}"
+    officer = open_pages(city, OFFICER)
+    assert "需要由签发人批准" in officer.get(url).text
+    assert officer.post(url).status_code == 409
+    assert ann.offers() == []
+
+    signer = open_pages(city, SUPERVISOR)
+    assert "需要由签发人批准" not in signer.get(url).text
+    assert signer.post(url).status_code == 303
+    assert ann.file()["decision"] == "approved"
+    assert bob.file()["decision"] is None
+
+
+def test_a_colleague_approves_the_list_of_the_only_signer(city):
+    set_rule(city.database, signers=[EDITOR])
+    ann = Person(city)
+    city.offer(ann)
+    assert ann.offers() == ["600.00"]

@@ -15,6 +15,7 @@ from services.cases.casework.progress import queries as progress
 from services.cases.catalogue import cache, store
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.core.handling import assignable_officers
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.integrations.case_system_officials import commands as officials
@@ -23,6 +24,8 @@ from services.cases.integrations.case_systems.queries import get_systems
 from services.cases.lists import bulk_assignment, worklist
 from services.cases.lists import queries as lists
 from tests.support.cases.driver import CLERK, NOW, Driver
+from tests.support.cases.served_case import ServedCase
+from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
 from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
 
@@ -344,3 +347,48 @@ def test_a_case_of_a_system_counts_as_unassigned_for_warnings(office):
     sender = Actor("notify", "notify", scopes=("contacts",))
     with office.transaction(sender) as tx:
         assert progress.list_standing(tx, [number])[number]["assignee"] is None
+
+
+def test_under_a_signing_rule_only_a_signer_assigns_a_single_case_to_a_system(office):
+    office.poll()
+    signer = replace(OFFICER, subject="head")
+    set_rule(office.database, signers=[signer])
+    first, second = office.file(), office.file()
+    system = office.system.subject
+    for officer in (OFFICER, SUPERVISOR):
+        with pytest.raises(InvalidInput) as refused:
+            office.act(first, "assign", officer, details={"to": system})
+        assert refused.value.faults[0]["rule"] == "systemBySigner"
+        assert office.do(bulk_assignment.assign_cases, [system], {second: 1}, actor=officer)["left"] == [second]
+    office.act(first, "assign", signer, details={"to": system})
+    office.do(bulk_assignment.assign_cases, [system], {second: 1}, actor=signer)
+    assert (office.assignee_of(first), office.assignee_of(second)) == (system, system)
+
+
+def test_a_chosen_system_keeps_its_own_chain_under_a_signing_rule(office):
+    office.poll()
+    set_rule(office.database, signers=["head"])
+    earlier = office.file()
+    office.choose(office.system)
+    office.given(catalogue=office.load_catalogue()).act(earlier, "assign", OFFICER, to=office.system.subject)
+    official = {"id": "0815", "name": "欧阳明"}
+    for number in (earlier, office.file()):
+        for action, status in (("accept_and_refuse", "closed"), ("reopen", "accepted")):
+            options = {"note": "because", "versions": "*", "actor": office.system}
+            assert office.call("act_for_official", number, action, official, **options)["status"] == status
+
+
+@pytest.mark.parametrize("decides", [False, True], ids=["helps", "decides"])
+def test_another_department_uses_its_system_under_a_signing_rule_only_if_it_does_not_decide(cases_database, decides):
+    joint_step = {"name": "会审", "code": "joint", "department": CIVIL_AFFAIRS}
+    case = ServedCase(cases_database, steps=["初审", joint_step] if decides else ["初审", joint_step, "审批"])
+    set_rule(cases_database, signers=[case.eve], department=case.department, services={case.item: 2})
+    system = a_system()
+    case.do(assignable_officers.remember, actor=system)
+    case.act("accept")
+    case.act("finish_step")
+    if decides:
+        assert "systemBySigner" in case.refused("assign", OFFICER, to=system.subject)
+    else:
+        case.act("assign", OFFICER, to=system.subject)
+        assert case.read_case(OFFICER)["system"]["subject"] == system.subject

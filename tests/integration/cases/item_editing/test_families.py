@@ -9,6 +9,7 @@ from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, N
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing.linking import commands
 from tests.support.cases.linking import OPERATOR, PERSON, SUPERVISOR, LinkDriver, guide
+from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 
 URL = "/department/document-links/families"
@@ -206,3 +207,18 @@ def test_an_editor_previews_the_licence_and_can_state_another_effect(city):
         True,
     )
     assert city.call("review_item_draft", "change", "submit", draft["revision"], actor=SUPERVISOR) == "submitted"
+
+
+def test_under_a_signing_rule_only_a_signer_confirms_that_a_service_grants_nothing(city):
+    signer = replace(SUPERVISOR, subject="head")
+    set_rule(city.database, signers=[signer], department="agriculture")
+    rows = list_rows(city, "proposed", "集体合同")
+    refusal = city.post("/families", {"row": rows})
+    assert (refusal.status_code, "只有签发人才能确认" in refusal.text) == (409, True)
+    with pytest.raises(ActionNotAllowed):
+        city.call("confirm_family", rows, {}, actor=SUPERVISOR)
+    assert list_rows(city, "proposed", "集体合同") == rows
+
+    city.call("confirm_family", list_rows(city, "proposed", "养蜂"), {}, actor=SUPERVISOR)
+    city.call("confirm_family", rows, {}, actor=signer)
+    assert list_rows(city, "confirmed", "集体合同")

@@ -22,6 +22,7 @@ from services.cases.catalogue.source.file_validation import check_files
 from services.cases.diagnostics import unprovided_documents
 from services.cases.item_editing.review import impact
 from tests.support.cases.city import Replica
+from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
 from tests.support.diagnostics import find_in_catalogue
 from tests.support.gateway.item_editing import HEADERS, staff_client
 
@@ -400,3 +401,44 @@ def test_the_version_that_withdraws_a_service_says_so(parks):
     page = client.get(f"/department/items/{parks.code}/versions", headers=HEADERS).text
     assert "· 事项已下线" in page
     assert "草稿不能提交" not in page
+
+
+NEITHER = {"result": {"effect": "decides"}}
+AUTOMATIC_LICENCE = {"fee": 0, "automatic": {"assurance": 2}, "result": {"effect": "issues", "name": "养犬证"}}
+
+
+@pytest.mark.parametrize("changes", [NEITHER, AUTOMATIC_LICENCE], ids=["neither", "automatic"])
+def test_only_a_signer_frees_a_service_from_its_signature(parks, changes):
+    set_rule(parks.database, signers=["sue"], department=parks.department)
+    parks.publish(fee=10)
+    version = parks.item()["version"]
+    parks.edit(**changes)
+    assert parks.act("eve", "submit") == "submitted", parks.page("eve")
+    assert parks.call("otto", "get_item_review", parks.code)["actions"] == ["return"]
+    assert "没有参与编写的签发人" in parks.page("otto")
+    assert parks.act("otto", "approve") == "draft"
+    assert parks.item()["version"] == version
+
+    parks.act("eve", "submit")
+    assert parks.act("sue", "approve") == "unchanged"
+    assert parks.item()["version"] == version + 1
+    parks.edit(promised_days=2)
+    assert parks.call("otto", "get_item_review", parks.code)["needs_signer"] == ("automatic" in changes)
+
+
+def test_only_signers_are_asked_to_review_what_frees_a_service_from_its_signature(parks):
+    officer, signer = f"officer-{parks.department}", f"signer-{parks.department}"
+    for account in (officer, signer):
+        parks.appoint(account, parks.department)
+    set_rule(parks.database, signers=[signer], department=parks.department)
+    parks.edit(**NEITHER)
+    parks.act("eve", "submit")
+    assert parks.notified(None) == {signer}
+
+
+def test_a_scheduled_change_that_is_older_than_the_signing_rule_frees_no_service(parks):
+    parks.publish(in_days(2), **NEITHER)
+    set_rule(parks.database, signers=["sue"], department=parks.department)
+    parks.wait(2)
+    assert "effect" not in parks.item()["result"]
+    assert parks.notified("failed") == {"eve", "otto"}

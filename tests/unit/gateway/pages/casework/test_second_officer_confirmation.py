@@ -159,3 +159,12 @@ def test_api_returns_403_naming_the_need_for_a_second_officer() -> None:
         SECOND_OFFICER,
         translate("problem.second-officer"),
     )
+
+
+@pytest.mark.parametrize("is_own", [True, False])
+def test_page_says_that_a_signer_must_confirm(is_own: bool) -> None:
+    _, gateway = officer(needs_signer=True, may_confirm=False, is_own=is_own)
+    page = gateway.get(PAGE, headers=ENGLISH).text
+    assert translate("second-officer.signer") in page
+    assert translate("second-officer.alone") not in page
+    assert 'value="confirm"' not in page

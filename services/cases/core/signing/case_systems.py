@@ -1,0 +1,29 @@
+"""Says who may give a case to a department's own system, which decides it without the office's signing rule."""
+
+from __future__ import annotations
+
+from services.cases.core.signing.requirement import find_requirement
+from services.cases.core.transaction import Transaction
+from services.cases.rules.workflow.case import Case
+
+
+def can_assign_to_system(tx: Transaction, case: Case, system: str) -> bool:
+    """Return whether the actor may. Under a rule only a signer may, unless the system is chosen for the service."""
+    if tx.catalogue.systems.get(case.item) == system or not _can_handler_decide(tx, case):
+        return True
+    requirement = find_requirement(tx, case)
+    return not requirement.needs_signature or tx.actor.subject in requirement.signers
+
+
+def _can_handler_decide(tx: Transaction, case: Case) -> bool:
+    """A department that only helps with a step, such as an inspection, may use its system for that."""
+    if case.handler is None:
+        return True
+    procedure = tx.item(case.item, case.item_version).procedure
+    for step in procedure.steps.values():
+        if not procedure.decides(step):
+            continue
+        for department in (procedure.department_of(step), *step.delegates):
+            if tx.places.successors.current(department, case.region, case.item) == case.handled_by:
+                return True
+    return False
