@@ -4,8 +4,10 @@ import json
 
 import pytest
 
-from onehall.contracts.errors import SECOND_OFFICER, SIGNER, NotPermitted
+from onehall.contracts.errors import SECOND_OFFICER, SIGNATURE, SIGNER, NotPermitted
+from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import CLERK
+from tests.support.cases.proposals import propose, sign
 from tests.support.cases.second_officer import PERMIT, Department
 from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
 from tests.support.cases.transactions import SHIPPED
@@ -101,4 +103,26 @@ def test_a_declaration_is_found_untrue_only_with_a_signer(cases_database):
     with pytest.raises(NotPermitted):
         office.call("confirm_for_colleague", number, request, actor=office.colleague)
     office.call("confirm_for_colleague", number, request, actor=office.third)
+    assert office.status(number) == "revoked"
+
+
+def test_a_reopened_case_is_signed_again(office):
+    number = office.approve()
+    set_rule(office.database, signers=[office.supervisor])
+    take_back(office, number, "reopen", office.supervisor)
+    for officer in (office.approver, office.supervisor):
+        with pytest.raises(NotPermitted) as refused:
+            office.approve_anyway(number, officer)
+        assert SIGNATURE in refused.value.args
+    sign(office, number, propose(office.given(supplies=EVERYTHING), number, "approve"), office.supervisor)
+    assert office.status(number) == "valid"
+
+
+def test_only_the_signer_undoes_a_mistaken_signature_alone(office):
+    set_rule(office.database, signers=[office.third])
+    number = office.file(PERMIT)
+    sign(office, number, propose(office.given(supplies=EVERYTHING), number), office.third)
+    with pytest.raises(NotPermitted):
+        take_back(office, number, "reopen", office.approver)
+    take_back(office, number, "reopen", office.third)
     assert office.status(number) == "revoked"

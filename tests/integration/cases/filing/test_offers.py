@@ -21,7 +21,7 @@ from chassis.db import job_scheduler
 from chassis.formats.spreadsheets.table_reader import tables
 from chassis.util import clock
 from onehall.contracts.actors import Mandate
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import SIGNATURE, ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import account_erasure, account_merge
 from services.cases.catalogue.cache import load as load_catalogue
 from services.cases.catalogue.validation import joint_items
@@ -592,7 +592,9 @@ def test_under_a_signing_rule_a_signer_approves_the_list_and_only_referred_cases
     assert "需要由签发人批准" not in signer.get(url).text
     assert signer.post(url).status_code == 303
     assert ann.file()["decision"] == "approved"
-    assert bob.file()["decision"] is None
+    with pytest.raises(NotPermitted) as refused:
+        city.act(bob.file()["number"], "accept_and_refuse")
+    assert SIGNATURE in refused.value.args
 
 
 def test_a_colleague_approves_the_list_of_the_only_signer(city):
