@@ -30,8 +30,9 @@ MAX_HEADER_LENGTH = 200
 """How many characters of the header `Accept-Language` are read. No browser lists so many languages that it needs
 more."""
 
-REWORDING_PREFIXES = ("as-answer.", "as-receipt.", "as-either.")
-"""For an enquiry, a report, or both, a text with such a prefix replaces the text without it (`Catalogue.reworded`)."""
+REWORDING_PREFIXES = ("as-answer.", "as-receipt.", "as-either.", "as-proposal.")
+"""A text with such a prefix replaces the text without it: for an enquiry, a report, or both (`Catalogue.reworded`), or
+for a decision that an officer only proposes (`Catalogue.for_proposal`)."""
 
 UNTRANSLATED: ContextVar[set[str]] = ContextVar("untranslated")
 """The texts that the current page shows in `DEFAULT` for lack of a translation (`gateway.web.lang_attributes`)."""
@@ -109,6 +110,8 @@ class Catalogue:
     """The message catalogue of one language. Call it with a key to get the translation. A missing key raises an error,
     and a test finds it."""
 
+    _prefixes: tuple[str, ...] = ()
+
     def __init__(self, language: str) -> None:
         self.language = language
         self._locale = Locale.parse(_LOCALES[language])
@@ -142,8 +145,12 @@ class Catalogue:
     def reworded(self, collection: str | None) -> Catalogue:
         """Return the catalogue for a page or document about one case. Enquiries and reports have texts of their own."""
         if collection in (ANSWER, RECEIPT):
-            return _load_reworded(self.language, collection)
+            return _load_reworded(self.language, ("as-either.", f"as-{collection}."))
         return CATALOGUES[self.language]
+
+    def for_proposal(self) -> Catalogue:
+        """Return this catalogue for the pages on which an officer proposes a decision, and so issues nothing yet."""
+        return _load_reworded(self.language, (*self._prefixes, "as-proposal."))
 
     def can_be_reworded(self, key: str) -> bool:
         return any(prefix + key in self for prefix in REWORDING_PREFIXES)
@@ -259,9 +266,9 @@ CATALOGUES = {language: Catalogue(language) for language in LANGUAGES}
 
 
 class _RewordedCatalogue(Catalogue):
-    def __init__(self, language: str, collection: str) -> None:
+    def __init__(self, language: str, prefixes: tuple[str, ...]) -> None:
         super().__init__(language)
-        self._prefixes = ("as-either.", f"as-{collection}.")
+        self._prefixes = prefixes
 
     @cached_property
     def _messages(self) -> dict[str, str]:
@@ -275,8 +282,8 @@ class _RewordedCatalogue(Catalogue):
 
 
 @cache
-def _load_reworded(language: str, collection: str) -> Catalogue:
-    return _RewordedCatalogue(language, collection)
+def _load_reworded(language: str, prefixes: tuple[str, ...]) -> Catalogue:
+    return _RewordedCatalogue(language, prefixes)
 
 
 class ApiCatalogue(Catalogue):

@@ -63,7 +63,9 @@ from gateway.pages.casework import (
     consultations,
     declaration_checks,
     erasures,
+    proposal_page,
     second_officer_confirmation,
+    sign_several,
     step_page,
     undo_entry,
 )
@@ -242,6 +244,8 @@ for page_router in (
     progress_by_code.codes,
     declaration_checks.router,
     second_officer_confirmation.router,
+    proposal_page.router,
+    sign_several.router,
     consultations.router,
     erasures.router,
     appointments.router,

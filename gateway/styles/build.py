@@ -25,6 +25,7 @@ SHEETS = (
     "filing",
     "staff",
     "staff-case",
+    "signing",
     "counter",
     "kiosk",
     "board",

@@ -261,6 +261,12 @@ routes:
   POST /cases/{number}/declarations: {names: case, may: applicant, sends: {_declare: x}}
   POST /cases/{number}/declarations/check: {names: result, may: officers, sends: {outcome: x}}
   POST /cases/{number}/second-officer: {names: result, may: officers}
+  GET /cases/{number}/proposal: {names: case}
+  POST /cases/{number}/proposal:
+    - {names: case, may: officers, sends: {does: pass}}
+    - {names: case, may: officers, sends: {does: sign}}
+    - {names: case, may: officers, sends: {does: send-back, opinion: x}}
+    - {names: case, may: officers, sends: {does: withdraw}}
   GET /cases/{number}/erasures: {names: case, may: officers}
   POST /cases/{number}/erasures:
     - {names: case, may: officers, sends: {reason: x}}

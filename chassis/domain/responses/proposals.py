@@ -54,6 +54,8 @@ class ProposedDecision(TypedDict):
 class ProposalView(TypedDict):
     id: str
     action: Literal["approve", "refuse"]
+    note: str | None
+    """the officer's text for the applicant, with which they begin again if the proposal is not signed"""
     needs_review: bool
     waits_for: Stage
     proposed: ProposalStep

@@ -107,6 +107,11 @@ class ActionForm:
     completes_step: bool = False
     names_people: bool = False
 
+    @property
+    def decides(self) -> bool:
+        """Whether it approves or refuses, which an office's rule may leave to a signer."""
+        return self.approves
+
     def read_details(self, posted: FormData) -> dict[str, Any]:
         """Return what was posted for the action, without the note, as `cases` takes it. `cases` checks the values."""
         details = {name: value for name, value in self.read_fields(posted).items() if value}
@@ -274,6 +279,10 @@ def _describe_renewal_warning(file: CaseFile, translate: Catalogue) -> dict[str,
 
 
 class RefusalForm(ReasonedForm):
+    @property
+    def decides(self) -> bool:
+        return True
+
     def describe_warnings(self, file: CaseFile, translate: Catalogue) -> dict[str, str]:
         return _describe_renewal_warning(file, translate)
 

@@ -21,6 +21,7 @@ from gateway.pages.cases import (
     applicant_view,
     approval_fields,
     progress_by_code,
+    proposal_panel,
     question_thread,
     staff_view,
     status_text,
@@ -89,6 +90,8 @@ async def read_file(page: Page, number: str) -> CaseFile:
     language."""
     file = await page.call(cases.get_case_file, number, language=page.translate.language, tells=True)
     page.reword(find_wording(file))
+    if proposal_panel.is_required(file):
+        page.translate = page.translate.for_proposal()
     return file
 
 

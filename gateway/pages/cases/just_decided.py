@@ -27,6 +27,9 @@ GIVEN_AWAY: Final = {
     **{name: find_form(action).event for action, name in PASSED_ON.items()},
 }
 """The actions after which the officer may no longer be able to open the case, with their events."""
+PROPOSE: Final = "propose"
+_OF_PROPOSAL: Final = (PROPOSE, "pass", "sign", "send-back", "withdraw")
+"""What staff do with a proposal. The history has no event that could name it."""
 _MAX_AGE_SECONDS: Final = 60
 _MAX_LABEL_LENGTH: Final = 100
 _NUMBER: Final = re.compile(r"[A-Z0-9-]{1,40}")
@@ -38,6 +41,8 @@ class Decision(NamedTuple):
     label: str
     """The applicant, or the office to which the case was transferred. Empty if it is not known."""
     is_given_away: bool
+    text: str
+    """What was done, if there is no `event` for it."""
 
 
 def remember_applicant(page: Page, response: Response, number: str, posted: FormData) -> None:
@@ -58,8 +63,9 @@ def find_decision(page: Page) -> Decision | None:
     if did in OUTCOMES.values():
         event = f"case.{did}"
     number = query.get("before", "")
-    if not event or not _NUMBER.fullmatch(number):
+    text = page.translate.word("proposal-done", did) if did in _OF_PROPOSAL else ""
+    if not (event or text) or not _NUMBER.fullmatch(number):
         return None
     # another tab may have decided another case since
     remembered, _, label = unquote(page.cookies.read(page.request, JUST_DECIDED) or "").partition(":")
-    return Decision(event, number, label if remembered == number else "", did in GIVEN_AWAY)
+    return Decision(event, number, label if remembered == number else "", did in GIVEN_AWAY, text)

@@ -21,6 +21,7 @@ from gateway.pages.cases import (
     filed_by,
     just_decided,
     paper_text,
+    proposal_panel,
     refusal_confirmation,
     result_edits,
     result_file,
@@ -69,6 +70,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         **_describe_colleagues(page, file),
         **_describe_actions(page, file, posted, available),
         **_describe_second_officer(page, file),
+        **_describe_signing(page, file),
         **_describe_obstacles(page, file, correction),
         **_describe_approval(page, file, posted, common["faults"], may_approve=may_approve),
         **_describe_typed(file, posted, may_approve=may_approve),
@@ -275,6 +277,14 @@ def _describe_second_officer(page: Page, file: CaseFile) -> dict[str, Any]:
     }
 
 
+def _describe_signing(page: Page, file: CaseFile) -> dict[str, Any]:
+    return {
+        "proposes_field": proposal_panel.FIELD if proposal_panel.is_required(file) else "",
+        "proposal": proposal_panel.describe_open(file, page.translate),
+        "proposal_return": proposal_panel.describe_return(file, page.translate),
+    }
+
+
 def _describe_obstacles(page: Page, file: CaseFile, correction: Correction | None) -> dict[str, Any]:
     photo = missing_certificate_photo.missing_in(file, page.translate)
     lost_parts = [page.translate.pick(part["item_name"]) for part in _lost_basis(file)]
@@ -304,9 +314,10 @@ def _describe_approval(
 
 
 def _describe_typed(file: CaseFile, posted: FormData, *, may_approve: bool) -> dict[str, Any]:
+    texts = posted or proposal_panel.restore_texts(file)
     return {
-        "reasons": refusal_confirmation.reasons_in(posted),
-        "note": refusal_confirmation.note_of_page(posted),
+        "reasons": refusal_confirmation.reasons_in(texts),
+        "note": refusal_confirmation.note_of_page(texts),
         "call_note": text_in(posted, "call_note"),
         "opinion_typed": text_in(posted, "answer"),
         "check_note": text_in(posted, "check_note"),

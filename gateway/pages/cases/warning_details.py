@@ -12,8 +12,8 @@ from gateway.pages.cases import licence_warnings
 from gateway.pages.documents.attachments import document_names
 from gateway.rpc.methods import cases
 from gateway.web.page import Page
-from gateway.web.warning_texts import WITH_DOCUMENT, WITH_FIELDS, describe_warning
-from onehall.contracts.approval_warnings import GRANTED_BEFORE, REPEAT, REVOKED_BEFORE
+from gateway.web.warning_texts import WITH_DOCUMENT, WITH_FIELDS, describe_warning, is_approval_warning
+from onehall.contracts.approval_warnings import GRANTED_BEFORE, NO_SUBJECT, REPEAT, REVOKED_BEFORE
 
 _OF_OTHER_CASE: Final = (REPEAT, GRANTED_BEFORE, REVOKED_BEFORE)
 _NEED_FILE: Final = frozenset((*WITH_FIELDS, *WITH_DOCUMENT, *_OF_OTHER_CASE))
@@ -26,6 +26,20 @@ async def describe_warnings(page: Page, number: str, warnings: Sequence[str]) ->
     file = await page.call(cases.get_case_file, number)
     of_licence = licence_warnings.describe_with_titles(warnings, licence_warnings.list_titles(file), translate)
     return [of_licence.get(warning) or _describe(warning, file, translate) for warning in warnings]
+
+
+def describe_confirmed(warnings: Sequence[str], file: CaseFile, translate: Catalogue) -> list[str]:
+    """Return the sentences that an officer has confirmed with a proposal."""
+    known = licence_warnings.describe_with_titles(warnings, licence_warnings.list_titles(file), translate)
+    sentences = []
+    for warning in warnings:
+        if warning in known:
+            sentences.append(known[warning])
+        elif is_approval_warning(warning) and warning != NO_SUBJECT:
+            sentences.append(_describe(warning, file, translate))
+        else:
+            sentences.append(translate.word("grounds.warning", warning.partition(":")[0]))
+    return list(dict.fromkeys(sentences))
 
 
 def describe_payment(payment: EarlierPayment, translate: Catalogue) -> str:

@@ -21,6 +21,7 @@ from gateway.pages.cases import (
     certificate_conflict,
     extension_fields,
     just_decided,
+    proposal_panel,
     refusal_confirmation,
     result_edits,
     result_file,
@@ -48,6 +49,7 @@ from onehall.contracts.clock_entries import BY_CLOCK
 from onehall.contracts.collection import OUTCOMES
 from onehall.contracts.errors import (
     ANOTHER_OFFICER,
+    SIGNATURE,
     ActionNotAllowed,
     CaseChanged,
     CorrectionAlreadyRequested,
@@ -105,17 +107,20 @@ async def ask_before_acting(page: ThisPage, number: str, action: str = "") -> Re
 async def act_on_case(page: ThisPage, number: str) -> Response:
     posted, file_error = await result_file.read_form(page, number)
     page.reword(text_in(posted, WORDING_FIELD))
+    if proposal_panel.FIELD in posted:
+        page.translate = page.translate.for_proposal()
     action = _action_in(posted)
-    if find_form(action).approves:
-        if page.is_unseen:
-            # a double click has answered a question that nobody has read
-            posted = certificate_conflict.without_choice(approval_warnings.without_confirmed(posted))
+    approves = find_form(action).approves
+    if approves and page.is_unseen:
+        # a double click has answered a question that nobody has read
+        posted = certificate_conflict.without_choice(approval_warnings.without_confirmed(posted))
+    if approves and proposal_panel.FIELD not in posted:
         # An approval issues the entries, so they need saving only if it is held up.
         response = await _handle_button(page, number, action, posted, file_error)
         if isinstance(response, RedirectResponse):
             return response
         return await _save_entries(page, number, posted) or response
-    # After another action, the case may no longer be this officer's.
+    # After another action, the case may no longer be this officer's. A proposal may be sent back.
     if error_page := await _save_entries(page, number, posted):
         return error_page
     return await _handle_button(page, number, action, posted, file_error)
@@ -219,6 +224,9 @@ async def _act(page: Page, number: str, action: str, posted: FormData) -> Respon
             return await second_officer_confirmation.ask(
                 page, number, action, note, versions=evidence.version_in(posted)
             )
+        if SIGNATURE in error.args:
+            # the office has set its rule since the page was opened
+            return await show_page(page, number, 403, page.translate("signing-desk.now-needed"), posted=posted)
         why = "problem.another-officer" if ANOTHER_OFFICER in error.args else "case.action-not-yours"
         return await show_page(page, number, 403, page.translate(why), posted=posted)
     except InvalidInput as error:
@@ -283,6 +291,9 @@ async def _do(page: Page, number: str, action: str, note: str, posted: FormData)
     if form.approves and _only_repeats_question(page):
         details["dry_run"] = True
     versions = evidence.version_in(posted)
+    if proposal_panel.is_proposing(action, posted):
+        name = page.signed_in.name
+        return await page.call(cases.propose_decision, number, action, note or None, details or None, versions, name)
     return await page.call(cases.act_on_case, number, action, note or None, None, details or None, versions)
 
 
@@ -308,7 +319,9 @@ async def _redirect_after_action(page: Page, number: str, action: str, posted: F
     back to this one."""
     is_officer = page.actor.has_role("officer")
     if NEXT in posted and is_officer and page.channel is WEB_CHANNEL:
-        if find_form(action).approves:
+        if proposal_panel.is_proposing(action, posted):
+            action = just_decided.PROPOSE
+        elif find_form(action).approves:
             action = OUTCOMES.get(text_in(posted, WORDING_FIELD), action)
         return await worklist.redirect_to_next_case(page, number, action, posted)
     if action in just_decided.GIVEN_AWAY:

@@ -132,6 +132,20 @@ GROUPS: Final = (
         _OFFICER,
         (
             _at_work("away", officers="work.officers", all="work.all-listed", give="work.give"),
+            _at_work(
+                "propose",
+                propose="as-proposal.action.approve",
+                refuse="as-proposal.action.refuse",
+                withdraw="signing-desk.withdraw",
+            ),
+            _at_work(
+                "sign",
+                waiting="work.shown-to-confirm",
+                review="signing-desk.pass",
+                sign="signing-desk.sign",
+                back="signing-desk.send-back",
+                several="signing-desk.sign-several",
+            ),
             _at_work("confirm", waiting="work.shown-to-confirm", decline="second-officer.decline"),
             Situation(
                 "message",

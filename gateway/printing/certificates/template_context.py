@@ -25,13 +25,21 @@ def template_data(
     """Return the texts and data that the template `result.typ` prints. `printed` is the response of
     `cases.download_result`, and `photo` is an SVG."""
     translate = translate.reworded(printed.get("collection"))
+    return {
+        **frame_data(printed, _department(printed, translate), translate, base_url),
+        **describe_body(printed, translate),
+        "photo": photo,
+        "photo-alt": translate("result.photo"),
+    }
+
+
+def describe_body(printed: dict[str, Any], translate: Catalogue) -> dict[str, Any]:
+    """Return what the document states below its title. A signer reads the same texts before it is issued."""
     department = _department(printed, translate)
     is_decision = printed["form"] == "decision"
     return {
-        **frame_data(printed, department, translate, base_url),
+        "department": department,
         "service": translate.pick(printed["item_name"]) if is_decision else None,
-        "photo": photo,
-        "photo-alt": translate("result.photo"),
         "lines": [*_translation(printed, translate), _opening(printed, translate, department)],
         "rows": _rows(printed, translate),
         "annex": describe_annex(printed, translate),

@@ -152,6 +152,7 @@ KEY_PREFIXES = (
     "editor.if-", "editor.or-",
     *(f"online-forms.{family}-" for family in ("done", "make", "signer", "state", "use")),
     *REWORDING_PREFIXES, "answer-withheld.",
+    *(f"proposal-{family}." for family in ("action", "cause", "done", "outcome", "step", "waits")),
     "form-doubt.", "online-form.by-",
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",

@@ -39,6 +39,7 @@ class ProposalPresenter:
         view = ProposalView(
             id=proposal.id,
             action=proposal.action,
+            note=content.request.note if content else None,
             needs_review=proposal.needs_review,
             waits_for=proposal.waits_for,
             proposed=self._describe_step(proposal.proposed_by, proposal.proposed_at, None),
