@@ -36,6 +36,7 @@ from chassis.db.database import Database
 from cli.local.platform import Platform
 from services.cases.catalogue import store
 from services.cases.catalogue.source import publishing
+from services.cases.catalogue.subject_question import SUBJECT
 from services.cases.item_editing.linking import commands as linking
 from tests.support.servers.processes import wait_until
 
@@ -186,7 +187,9 @@ def _linked_filing(city: Platform, database: Database, since: Mapping[str, datet
     _, form = prepare(city)
     url = f"{city.environment['ONEHALL_BASE_URL']}/api/v1/items/{code}/known-answers"
     known = _CLIENT.get(url, headers={"Authorization": f"Bearer {token}"}).raise_for_status().json()
-    linked = partial(own_filing, token, code, known["answers"])
+    example = _CLIENT.get(url.removesuffix("/known-answers")).raise_for_status().json()["example"]
+    subject = {SUBJECT: example[SUBJECT]} if SUBJECT in example else {}
+    linked = partial(own_filing, token, code, known["answers"] | subject)
     of_demo, of_linked = _cpu_in_turns((city, partial(filing, token, form)), (city, linked))
     return _ratio("filing a linked guide", of_linked, of_demo, "ms", 1.00)
 

@@ -15,6 +15,7 @@ from onehall.contracts.actors import IN_PERSON, Actor
 from onehall.contracts.credit_codes import credit_code
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
+from services.cases.catalogue.subject_question import SUBJECT
 from services.identity.core.assurance import COUNTER
 
 PHOTO: Final = "photo"
@@ -25,6 +26,11 @@ _ADDRESSES: Final = ("广安市广安区思源大道{number}号", "广安市广�
 _HOME_TOWN: Final = "南充市顺庆区人民中路{number}号"
 _AMOUNT: Final = "180"
 _EMPLOYER: Final = "广安区实验食品有限公司"
+_SUBJECTS: Final = {
+    "特困人员认定": "特困人员分散供养",
+    "门诊慢特病待遇认定": "高血压（二级）门诊待遇",
+    "流动人员人事档案接收": f"接收从{_EMPLOYER}转出的人事档案",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +73,7 @@ def fill_in(item: ServiceItem, person: Person) -> dict[str, Any]:
         "registered_address": _HOME_TOWN.format(number=person.serial + 11),
         "employer_or_school": _EMPLOYER,
         "emergency_contact": relative,
+        SUBJECT: _SUBJECTS.get(item.name["zh-Hans"], ""),
     }
     # the questions of a paper form have generated names
     by_title = {"现居住地址": address, "饮食禁忌": "不吃辣", "联系人姓名": relative}

@@ -18,9 +18,10 @@ from tests.support.e2e.pages import (
     answer,
     base,
     browser,
-    choose_myself,
+    fill_in,
     follow,
     open_signed_in,
+    press,
     read_draft,
     send,
     translate,
@@ -37,6 +38,7 @@ pytestmark = pytest.mark.slow
 
 ITEM, NAME = "TEST-PIGEON-LOFT", "信鸽棚设置许可"
 MATERIALS = ("鸽棚设置申请表", "鸽棚平面图")
+SUBJECT = {"application_subject": "幸福路5号楼顶的鸽棚"}
 LICENCE = PDF + b"%" + b"0" * 1_100_000 + b"\n" + PDF
 """It is larger than a form without files may be."""
 
@@ -129,7 +131,7 @@ def test_on_a_phone_and_approved_with_one_press(browser, base):
     with visiting(browser, base, "zh-Hans") as phone, visiting(browser, base, "zh-Hans") as officer:
         phone.set_viewport_size(PHONE)
         open_signed_in(phone, f"/items/{ITEM}/apply", "citizen2")
-        answer(phone, {})
+        answer(phone, SUBJECT)
         for name in MATERIALS:
             box = phone.locator("[data-document]").filter(has=phone.get_by_role("heading", name=name))
             box.locator("[id^=file-][type=file]").set_input_files(
@@ -160,7 +162,7 @@ def test_at_the_counter(browser, base, people):
         with page.expect_navigation():
             page.keyboard.press("Enter")
         follow(page.locator(".oh-counter-service", has_text=NAME))
-        choose_myself(page)
+        fill_in(page, SUBJECT)
         for name in MATERIALS:
             page.get_by_role("checkbox", name=name).check()
         clerk.press("counter.submit-and-accept")
@@ -177,8 +179,10 @@ def test_at_the_counter(browser, base, people):
 def test_at_a_kiosk(browser, base, people, person, paper):
     with at_kiosk(browser, base, person.username, "zh-Hans") as kiosk:
         kiosk.goto(f"/kiosk/apply/{ITEM}")
-        # the account answers all questions
+        # the account answers all questions about the applicant
         follow(kiosk.locator(MYSELF))
+        fill_in(kiosk, SUBJECT)
+        press(kiosk, "filing.continue")
         phone = scan(browser, base, kiosk)
         for index in range(len(MATERIALS)):
             phone.locator("[id^=camera-]").nth(index).set_input_files(paper)

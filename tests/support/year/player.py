@@ -17,6 +17,7 @@ from chassis.util import clock
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.city import empty_directory
 from onehall.contracts.envelope import Envelope
+from services.cases.catalogue.subject_question import SUBJECT
 from services.cases.core.handling.deadline_timers import CLOCK
 from services.rating.service import RatingService
 from tests.support.cases.driver import LiveDriver
@@ -176,6 +177,8 @@ class _PlayedCase:
 
     def _file(self):
         form = {"full_name": self.person.row["name"], "id_number": self.person.row["number"]}
+        if SUBJECT in self.cases.describe(self.case.service.code)["form"]["properties"]:
+            form[SUBJECT] = "幸福路5号"
         draft = self.cases.begin(self.case.service.code, self.applicant, **form)
         for number, name in enumerate(self.case.service.documents):
             if not (self.case.is_verified and name == record.ID_CARD):
