@@ -50,6 +50,8 @@ def test_a_supervisor_takes_back_alone_only_as_a_signer(office, act):
     assert office.status(number) == "revoked"
 
 
+@pytest.mark.attack("officers get around their office's signing rule")
+@pytest.mark.bad_input("somebody who is no signer confirms the revocation or reopening of such a case")
 @pytest.mark.parametrize("act", ACTS)
 def test_only_a_signer_confirms_a_request(office, act):
     number = office.approve()
@@ -106,6 +108,7 @@ def test_a_declaration_is_found_untrue_only_with_a_signer(cases_database):
     assert office.status(number) == "revoked"
 
 
+@pytest.mark.bad_input("an officer decides a case that needs a signature")
 def test_a_reopened_case_is_signed_again(office):
     number = office.approve()
     set_rule(office.database, signers=[office.supervisor])

@@ -578,6 +578,7 @@ def test_a_row_whose_warning_nobody_has_confirmed_is_not_on_the_sheet_to_pay(cit
     assert first in row[3]
 
 
+@pytest.mark.attack("officers get around their office's signing rule")
 def test_under_a_signing_rule_a_signer_approves_the_list_and_only_referred_cases_are_signed(city):
     set_rule(city.database, signers=[SUPERVISOR])
     ann, bob = Person(city), Person(city)

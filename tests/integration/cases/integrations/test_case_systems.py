@@ -349,6 +349,7 @@ def test_a_case_of_a_system_counts_as_unassigned_for_warnings(office):
         assert progress.list_standing(tx, [number])[number]["assignee"] is None
 
 
+@pytest.mark.attack("officers get around their office's signing rule")
 def test_under_a_signing_rule_only_a_signer_assigns_a_single_case_to_a_system(office):
     office.poll()
     signer = replace(OFFICER, subject="head")

@@ -408,6 +408,7 @@ AUTOMATIC_LICENCE = {"fee": 0, "automatic": {"assurance": 2}, "result": {"effect
 
 
 @pytest.mark.parametrize("changes", [NEITHER, AUTOMATIC_LICENCE], ids=["neither", "automatic"])
+@pytest.mark.attack("officers get around their office's signing rule")
 def test_only_a_signer_frees_a_service_from_its_signature(parks, changes):
     set_rule(parks.database, signers=["sue"], department=parks.department)
     parks.publish(fee=10)
