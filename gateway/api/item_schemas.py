@@ -165,6 +165,9 @@ class ItemResult(BaseModel):
     situation_effects: dict[str, str] | None = Field(default=None, description="the situations with another effect")
     hand_back: bool | None = Field(default=None, description="whether the office takes back the earlier paper")
     one_per_holder: bool | None = None
+    held_by: str | None = Field(
+        default=None, description="who holds a type that the city has added: a `person`, a `company`, or `either`"
+    )
     concerns: str | None = Field(
         default=None,
         description="whom a payment concerns: only the people in the form (`applicant`), or always another person"

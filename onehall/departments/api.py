@@ -235,6 +235,8 @@ class ItemResult(TypedDict):
     hand_back: NotRequired[bool | None]
     """whether the office takes back the earlier paper"""
     one_per_holder: NotRequired[bool | None]
+    held_by: NotRequired[str | None]
+    """who holds a type that the city has added: a `person`, a `company`, or `either`"""
     concerns: NotRequired[str | None]
     """whom a payment concerns: only the people in the form (`applicant`), or always another person (`other`). If
     null, it depends on the case"""

@@ -6,6 +6,8 @@ FamilyState = Literal["proposed", "unknown", "confirmed"]
 FAMILY_STATES: Final[tuple[FamilyState, ...]] = get_args(FamilyState)
 EFFECTS: Final = ("issues", "replaces", "renews", "ends", "pays", "answers", "acknowledges", "decides")
 WITHOUT_DOCUMENT: Final = frozenset({"pays", "answers", "acknowledges", "decides"})
+HOLDERS: Final = ("person", "company", "either")
+"""Who may hold a type of licence that a city has added."""
 
 
 class FamilyMember(TypedDict):
@@ -35,6 +37,8 @@ class Family(TypedDict):
     record_type: str
     is_printed: bool
     can_be_printed: bool
+    held_by: str | None
+    """One of `HOLDERS`, or empty if nobody has said it. None unless the type is the city's own."""
     is_unlimited: bool
     is_handed_back: bool
     members: list[FamilyMember]
@@ -66,6 +70,8 @@ class FamilyChanges(TypedDict, total=False):
     is_unlimited: bool
     is_handed_back: bool
     is_printed: bool
+    held_by: str
+    """A type of the city's own needs it once."""
     once_per: dict[str, str]
     """By the member's id. If this key is sent, each member that pays needs an entry."""
     benefit: str

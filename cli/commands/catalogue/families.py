@@ -6,6 +6,7 @@ from pathlib import Path
 
 import click
 
+from chassis.domain.responses.families import HOLDERS
 from cli.commands.catalogue.document_links import publish_links
 from cli.commands.catalogue.family_sheet import FamilySheetReader, write_sheet
 from cli.common.catalogue_messages import print_errors, refuse
@@ -23,9 +24,15 @@ from cli.common.tables import (
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Links
 from services.cases.catalogue.record_types import load_types
-from services.cases.item_editing.linking.family_commands import FamilyDecision, accept_proposed, save_families
+from services.cases.item_editing.linking.family_commands import (
+    FamilyDecision,
+    accept_proposed,
+    list_without_holder,
+    save_families,
+)
 from services.cases.item_editing.linking.family_rows import (
     FamilyRow,
+    find_holder,
     is_printed,
     list_family_rows,
     load_services,
@@ -50,6 +57,7 @@ _COLUMNS = (
     default=None,
     help="With --confirm: whether OneHall prints the certificate, or only a decision.",
 )
+@click.option("--held-by", type=click.Choice(HOLDERS), help="With --confirm: who holds a type that the city adds.")
 @click.option("--add-type", "new_types", metavar="NAME", multiple=True, help="A new document type that FILE uses.")
 @skip_hidden
 @with_json_lines
@@ -57,6 +65,7 @@ def link_families(
     file: Path | None,
     type_name: str | None,
     printed: bool | None,
+    held_by: str | None,
     new_types: tuple[str, ...],
     skips_marked: bool,
     as_json: bool,
@@ -70,6 +79,8 @@ def link_families(
         raise click.UsageError(translate("use either FILE or --confirm; --add-type needs FILE"))
     if printed is not None and type_name is None:
         raise click.UsageError(translate("--printed and --not-printed need --confirm"))
+    if held_by and type_name is None:
+        raise click.UsageError(translate("--held-by needs --confirm"))
     if as_json and (file or type_name):
         raise click.UsageError(translate("--json only lists: leave out FILE and --confirm"))
     with cases_database().transaction() as session:
@@ -89,7 +100,7 @@ def link_families(
         print_list(families, _COLUMNS, as_json=as_json, empty="There are no imported services.")
     elif type_name is None:
         click.echo(write_sheet(rows, links), nl=False)
-    elif decisions := accept_proposed(rows, links, type_name, printed):
+    elif decisions := accept_proposed(rows, links, type_name, printed, held_by or ""):
         _save(decisions)
     else:
         refuse([translate("nothing is proposed for {name}; see the sheet").format(name=type_name)], "changed")
@@ -101,6 +112,7 @@ def _to_record(row: FamilyRow, links: Links) -> Record:
         "type": name_type(row, links) or None,
         "effects": [{"situation": code or None, "effect": effect} for code, effect in dict(row.link.effects).items()],
         "is_printed": is_printed(row, links) if name_type(row, links) else None,
+        "held_by": find_holder(row, links) or None,
         "record_type": row.link.record_type or None,
         "once_per": row.once_per or None,
         "benefit": row.link.benefit or None,
@@ -113,4 +125,7 @@ def _to_record(row: FamilyRow, links: Links) -> Record:
 def _save(decisions: list[FamilyDecision]) -> None:
     with cases_database().transaction() as session:
         save_families(session, decisions, operator_actor().subject)
+        names = list_without_holder(decisions, store.load(session))
+    warning = translate("nobody has said who holds {name}; say it in the sheet's column 持证人")
+    print_errors(f"warning: {warning.format(name=name)}" for name in names)
     publish_links(cases_database())

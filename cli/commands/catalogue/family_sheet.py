@@ -16,7 +16,7 @@ from services.cases.catalogue.item_result import Effect
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Effects, Links, ResultLink
 from services.cases.item_editing.linking.commands import find_or_make_type, is_type_name
 from services.cases.item_editing.linking.family_commands import FamilyDecision, is_benefit
-from services.cases.item_editing.linking.family_rows import FamilyRow, Service, is_printed, name_type
+from services.cases.item_editing.linking.family_rows import FamilyRow, Service, find_holder, is_printed, name_type
 
 _READ: Final = ("证照类型", "作用", "长期有效", "交回原证", "确认", "情形", "事项编码")
 _PRINTED: Final = "生成电子证照"
@@ -27,6 +27,10 @@ _ONCE_PER: Final = "不得重复给付"
 _BENEFIT: Final = "合并核查代码"
 _RULES: Final = {"每人": "person", "每位逝者": "death", "每张票据": "invoice", "同一期间": "period"}
 _RULE_LABELS: Final = {rule: label for label, rule in _RULES.items()}
+_HOLDER: Final = "持证人"
+"""It is optional, and an empty cell keeps what is confirmed."""
+_HOLDERS: Final = {"个人": "person", "单位": "company", "均可": "either"}
+_HOLDER_LABELS: Final[dict[str | None, str]] = {holder: label for label, holder in _HOLDERS.items()}
 _ANSWERS: Final = {"是": True, "否": False, "": None}
 _STATES: Final = {"proposed": "待确认", "confirmed": "已确认", "unknown": "未识别"}
 _EFFECTS: Final[dict[str, Effect]] = {
@@ -47,7 +51,7 @@ def write_sheet(rows: Iterable[FamilyRow], links: Links) -> bytes:
 
 
 def _make_table(rows: Iterable[FamilyRow], links: Links) -> list[list[str]]:
-    table = [["事项名称", *_READ, "状态", "部门", _PRINTED, _RECORD_TYPE, _ONCE_PER, _BENEFIT]]
+    table = [["事项名称", *_READ, "状态", "部门", _PRINTED, _RECORD_TYPE, _ONCE_PER, _BENEFIT, _HOLDER]]
     for row in sorted(rows, key=lambda row: (list(_STATES).index(row.state), name_type(row, links), row.first.name)):
         service = row.first
         effects = dict(row.link.effects)
@@ -58,7 +62,8 @@ def _make_table(rows: Iterable[FamilyRow], links: Links) -> list[list[str]]:
         items = "".join(f"{sibling.code}|" for sibling in row.services)
         notes = [_name_situations(service), items, _STATES[row.state], service.department, _say_printed(row, links)]
         payment = [_RULE_LABELS.get(row.once_per, ""), row.link.benefit]
-        table.append([service.name, name_type(row, links), labels, *terms, "", *notes, row.link.record_type, *payment])
+        options = [row.link.record_type, *payment, _HOLDER_LABELS.get(find_holder(row, links), "")]
+        table.append([service.name, name_type(row, links), labels, *terms, "", *notes, *options])
     return table
 
 
@@ -78,13 +83,14 @@ class FamilySheetReader:
         self._new_types = set(filter(is_type_name, [*new_types, *(row.new_type for row in rows)]))
         self._services = {service.code: service for row in rows for service in row.services}
         self._lines: dict[str, int] = {}
+        self._holders: dict[str, str] = {}
         self._printed = _make_table(rows, links)
         self.errors: list[tuple[int, str]] = []
         self.warnings: list[tuple[int, str]] = []
 
     def read(self, file: Path, *, skips_marked: bool) -> list[FamilyDecision]:
         decisions = []
-        optional = [_PRINTED, _RECORD_TYPE, _ONCE_PER, _BENEFIT]
+        optional = [_PRINTED, _RECORD_TYPE, _ONCE_PER, _BENEFIT, _HOLDER]
         try:
             for line, row in read_answered_rows(file, _READ, optional, self._printed, skips_marked=skips_marked):
                 try:
@@ -119,12 +125,21 @@ class FamilySheetReader:
         self._warn_of_unread(line, row, link)
         if link.pays:
             link = self._add_payment_rule(line, row, service, link)
-        return FamilyDecision([service], link, name, _ANSWERS[row[_PRINTED]])
+        return FamilyDecision([service], link, name, _ANSWERS[row[_PRINTED]], self._read_holder(row))
+
+    def _read_holder(self, row: Mapping[str, str]) -> str:
+        label = cells.word(row[_HOLDER])
+        if not label:
+            return ""
+        code = find_or_make_type(self._links, row["证照类型"]).code
+        if label not in _HOLDERS or self._holders.setdefault(code, label) != label:
+            raise WrongRow(translate("持证人 must be 个人, 单位, 均可 or empty, and the same in all rows of a type"))
+        return _HOLDERS[label]
 
     def _warn_of_unread(self, line: int, row: Mapping[str, str], link: ResultLink) -> None:
         unused: list[str] = []
         if WITHOUT_DOCUMENT.issuperset(dict(link.effects).values()):
-            unused += ["证照类型", "长期有效", "交回原证", _PRINTED]
+            unused += ["证照类型", "长期有效", "交回原证", _PRINTED, _HOLDER]
         if not link.pays:
             unused += [_ONCE_PER, _BENEFIT]
         filled = [heading for heading in unused if row[heading] not in ("", "否")]

@@ -9,7 +9,15 @@ from starlette.datastructures import FormData
 from starlette.responses import Response
 
 from chassis.domain.responses.document_links import MAX_TYPE_NAME
-from chassis.domain.responses.families import EFFECTS, FAMILY_STATES, ONCE_PER, FamilyChanges, FamilyMember, FamilyState
+from chassis.domain.responses.families import (
+    EFFECTS,
+    FAMILY_STATES,
+    HOLDERS,
+    ONCE_PER,
+    FamilyChanges,
+    FamilyMember,
+    FamilyState,
+)
 from gateway.http.lazy_routes import Router
 from gateway.pages.department import document_links
 from gateway.pages.department.document_links import Position, publish
@@ -27,6 +35,7 @@ _FAULT_TEXTS: Final = {
     "/type": "links.choose-type",
     "/new_type": "links.bad-name",
     "/once_per": "families.choose-once-per",
+    "/held_by": "families.choose-holder",
     "/benefit": "families.bad-benefit",
 }
 
@@ -99,6 +108,7 @@ def _read_changes(posted: FormData) -> FamilyChanges:
         "is_unlimited": "unlimited" in posted,
         "is_handed_back": "hand_back" in posted,
         "once_per": _read_rules(posted),
+        "held_by": text_in(posted, "held_by"),
     }
     if (printed := text_in(posted, "printed")) in ("yes", "no"):
         changes["is_printed"] = printed == "yes"
@@ -118,6 +128,10 @@ def _describe_fault(page: Page, fault: Fault, usual_key: str) -> str:
 
 def _list_rules(page: Page) -> list[tuple[str, str]]:
     return [(rule, page.translate.word("once-per", rule)) for rule in ONCE_PER]
+
+
+def _list_holders(page: Page) -> list[tuple[str, str]]:
+    return [(holder, page.translate.word("held-by", holder)) for holder in HOLDERS]
 
 
 def _translate_member(page: Page, member: FamilyMember) -> FamilyMember:
@@ -150,6 +164,7 @@ async def _show_list(
         fault=fault,
         saved=notice,
         rules=_list_rules(page),
+        holders=_list_holders(page),
         typed=posted or FormData(),
     )
 
@@ -167,6 +182,9 @@ async def _show_member(page: Page, at: Position, row: str, typed: FamilyChanges,
         422 if faults else 200,
         member=member,
         printed={True: "yes", False: "no", None: ""}[typed.get("is_printed")],
+        confirmed_holder=found["family"]["held_by"],
+        holder=typed.get("held_by", ""),
+        holders=_list_holders(page),
         at=at,
         faults=faults,
         rules=_list_rules(page),

@@ -40,6 +40,12 @@ class DocumentType:
     """The standard questions that its licence states besides who holds it."""
     record: Mapping[str, Any] | None = field(default=None, compare=False)
     """What of a register's record stands for it (`record_rules`). Such a type is no licence."""
+    is_holder_confirmed: bool = False
+    """Whether a department has said who holds this type of the city's own."""
+
+    @property
+    def lacks_holder(self) -> bool:
+        return not self.is_holder_confirmed and self.code not in shipped_types()
 
     @property
     def can_be_printed(self) -> bool:
@@ -49,6 +55,13 @@ class DocumentType:
     def is_printed_by_default(self) -> bool:
         """What a family of this type proposes. A city's own types are recognised by their names."""
         return self.is_usually_printed and _PROPERTY_TITLE.search(self.name["zh-Hans"]) is None
+
+
+def make_own_type(code: str, name: dict[str, str], held_by: HeldBy | None) -> DocumentType:
+    if held_by is None:
+        return DocumentType(code, name)
+    states = () if held_by == "person" else ("company_address", "representative")
+    return DocumentType(code, name, held_by, states=states, is_holder_confirmed=True)
 
 
 @cache

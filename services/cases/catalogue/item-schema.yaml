@@ -337,6 +337,8 @@ properties:
       hand_back: {type: boolean}
       # the officer is warned before a holder gets a second one
       one_per_holder: {type: boolean}
+      # who holds a type of the city's own, as confirmed with its family. papers.yaml says it for the shipped types
+      held_by: {enum: [person, company, either]}
       # whom a payment concerns: only the people in the form, or always another one. Without it, the officer is asked
       concerns: {enum: [applicant, other]}
       # what a payment is made only once for. `death` implies `relations: [deceased]` and `concerns: other`;

@@ -47,6 +47,8 @@ class ItemResult:
     """What a payment is made only once for. None if no editor has declared it."""
     benefit: str | None = None
     """Services that name the same benefit count their payments together."""
+    held_by: Literal["person", "company", "either"] | None = None
+    """Who holds a type of the city's own. None for a shipped type, and if nobody has said it."""
     is_about_applicant_only: bool = False
     """Whether a supervisor has declared that the imported service has no subject to state."""
 
@@ -68,6 +70,7 @@ class ItemResult:
             record_type=described.get("record_type"),
             once_per=described.get("once_per"),
             benefit=described.get("benefit"),
+            held_by=described.get("held_by"),
             is_about_applicant_only=described.get("is_about_applicant_only", False),
         )
 

@@ -745,7 +745,9 @@ CREATE TABLE document_type_sources (
 
 CREATE TABLE document_types (
     code text NOT NULL,
-    name jsonb NOT NULL
+    name jsonb NOT NULL,
+    held_by text,
+    CONSTRAINT document_types_held_by_check CHECK ((held_by = ANY (ARRAY['person'::text, 'company'::text, 'either'::text])))
 );
 
 CREATE TABLE draft_handovers (
@@ -1858,7 +1860,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0186');
+INSERT INTO alembic_version VALUES ('0187');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -12,7 +12,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from services.cases.catalogue.additions.model import Additions
-from services.cases.catalogue.document_kinds import DocumentType
+from services.cases.catalogue.document_kinds import DocumentType, make_own_type
 from services.cases.catalogue.links.model import Link, Links, Part, ResultLink, Target
 from services.cases.catalogue.paper_forms.model import CheckedForm
 
@@ -26,7 +26,7 @@ _LOAD: Final = text(
             FROM result_links
             GROUP BY item, type, is_unlimited, is_handed_back, result_links.is_printed, record_type, once_per, benefit
         ) AS linked) AS results,
-        (SELECT jsonb_object_agg(code, name) FROM document_types) AS types,
+        (SELECT json_agg(json_build_array(code, name, held_by) ORDER BY code) FROM document_types) AS types,
         (SELECT json_agg(json_build_array(item, document, form)) FROM form_links WHERE item = ANY(:items)) AS places,
         (SELECT json_object_agg(id, form) FROM checked_forms WHERE id IN (
             SELECT form FROM form_links WHERE item = ANY(:items)
@@ -35,7 +35,13 @@ _LOAD: Final = text(
     """
 )
 _ADD_TYPES: Final = text(
-    "INSERT INTO document_types SELECT key, value FROM jsonb_each(CAST(:names AS jsonb)) ON CONFLICT DO NOTHING"
+    """
+    INSERT INTO document_types (code, name) SELECT key, value FROM jsonb_each(CAST(:names AS jsonb))
+    ON CONFLICT DO NOTHING
+    """
+)
+_SAVE_HOLDERS: Final = text(
+    "UPDATE document_types SET held_by = value FROM jsonb_each_text(CAST(:holders AS jsonb)) WHERE code = key"
 )
 _SAVE: Final = text(
     """
@@ -81,7 +87,7 @@ def load(session: Session, items: Iterable[str] = ()) -> Links:
         confirmed[Target(name, item)] = Link(tuple(types), holder, tuple(own_in), parts)
     return Links(
         confirmed,
-        {code: DocumentType(code, name) for code, name in (row.types or {}).items()},
+        {code: make_own_type(code, name, held_by) for code, name, held_by in row.types or ()},
         may_announce_collection=True,
         may_limit_to_situations=True,
         forms=forms,
@@ -106,6 +112,12 @@ def load(session: Session, items: Iterable[str] = ()) -> Links:
 def add_types(session: Session, types: Iterable[DocumentType]) -> None:
     """A type is never renamed or removed, because published versions of items repeat it in their `papers`."""
     session.execute(_ADD_TYPES, {"names": json.dumps({new.code: new.name for new in types})})
+
+
+def save_holders(session: Session, holders: Mapping[str, str]) -> None:
+    """Say who holds the city's own types, by their codes."""
+    if holders:
+        session.execute(_SAVE_HOLDERS, {"holders": json.dumps(holders)})
 
 
 def save(session: Session, changes: Mapping[Target, Link | None], author: str, at: datetime) -> None:

@@ -36,7 +36,7 @@ def with_family(source: dict[str, Any], links: Links) -> dict[str, Any]:
             result.setdefault("record_type", link.record_type)
         if link.type:
             source = _with_company_questions(source, link, links)
-            if facts := _list_stated_facts(link, source, result):
+            if facts := _list_stated_facts(link, links.types[link.type], source, result):
                 source = source | {STATED_FACTS: facts}
             result = _compile_licence(link, links.types[link.type], source, result)
         elif result["effect"] == "pays":
@@ -46,9 +46,7 @@ def with_family(source: dict[str, Any], links: Links) -> dict[str, Any]:
     if result["effect"] in WITHOUT_APPROVAL and "situation_effects" not in result:
         result = _compile_without_approval(source, result)
     if known := links.types.get(result.get("code", "")):
-        result.setdefault("name", known.name)
-        if not known.several:
-            result.setdefault("one_per_holder", True)
+        _add_type(result, known)
         if known.code in links.own_types:
             source = source | {"papers": {known.code: {"name": known.name}} | source.get("papers", {})}
     if (known and not known.is_printed) or not may_be_printed(material_name(result)):
@@ -67,6 +65,14 @@ def waive_own_result(documents: list[dict[str, Any]], result: ItemResult) -> lis
         else:
             waived.append(document)
     return waived
+
+
+def _add_type(result: dict[str, Any], known: DocumentType) -> None:
+    result.setdefault("name", known.name)
+    if not known.several:
+        result.setdefault("one_per_holder", True)
+    if known.is_holder_confirmed:
+        result["held_by"] = known.held_by
 
 
 def _compile_effects(link: ResultLink, source: Mapping[str, Any]) -> dict[str, Any]:
@@ -103,7 +109,7 @@ def _compile_licence(
     if not known.can_be_printed or not _leaves_licence_open(link, source, written):
         return result
     asks = dict(defaults()["licence"])
-    if known.held_by == "person":
+    if known.held_by == "person" and known.code in shipped_types():
         # the number of a disability card contains the ID number, and stays when another office issues it again
         asks[LICENCE_NUMBER] = asks[LICENCE_NUMBER] | {"identifies": True}
     else:
@@ -120,10 +126,11 @@ def _leaves_licence_open(link: ResultLink, source: Mapping[str, Any], written: M
     return has_holder and not is_described and not GIVES_DOCUMENT.isdisjoint(dict(link.effects).values())
 
 
-def _list_stated_facts(link: ResultLink, source: Mapping[str, Any], written: Mapping[str, Any]) -> list[str]:
-    """Return the standard questions that a licence of a shipped type states, beginning with its holder."""
-    known = shipped_types().get(link.type)
-    if known is None or not known.can_be_printed or not _leaves_licence_open(link, source, written):
+def _list_stated_facts(
+    link: ResultLink, known: DocumentType, source: Mapping[str, Any], written: Mapping[str, Any]
+) -> list[str]:
+    """Return the standard questions that a licence states, beginning with its holder, if that is known."""
+    if known.lacks_holder or not known.can_be_printed or not _leaves_licence_open(link, source, written):
         return []
     # a written layout has no place for further questions
     if "fields" in written or "layout" in source:
@@ -140,9 +147,10 @@ def _list_stated_facts(link: ResultLink, source: Mapping[str, Any], written: Map
 def _with_company_questions(source: dict[str, Any], link: ResultLink, links: Links) -> dict[str, Any]:
     """A change must be able to state a company's new address, although its guide names no business licence.
 
-    Nobody has said who holds a city's own type, and guides offer even a guard's card to companies.
+    Guides offer even a guard's card to companies, so somebody must have said who holds the type.
     """
-    is_of_businesses = link.type not in links.own_types and links.types[link.type].held_by in ("company", "either")
+    known = links.types[link.type]
+    is_of_businesses = not known.lacks_holder and known.held_by in ("company", "either")
     is_generic = source.get("audience") == "any" and not source.keys() & {"asks", "form", "applicant"}
     if is_generic and "replaces" in dict(link.effects).values() and is_of_businesses:
         return source | {"applicant": list(COMPANY_ANSWERS)}

@@ -47,7 +47,7 @@ def names_employee(item: ServiceItem, differing: Collection[str]) -> bool:
     """Return whether the ID number in a company's form is that of a holder, and not just its handler's. `differing`
     are the answers that differ from the handler's account."""
     known = shipped_types().get(item.result.code) if item.result else None
-    if known and known.held_by == "person":
+    if (known and known.held_by == "person") or (item.result and item.result.held_by == "person"):
         return True
     return not set(list_own_questions(item)).isdisjoint(differing)
 

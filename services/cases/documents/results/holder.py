@@ -60,8 +60,12 @@ def find_held_by(catalogue: Catalogue, item: ServiceItem) -> HeldBy | None:
     code = item.result.code
     if code not in shipped_types():
         code = catalogue.find_licence_type(code, item.code) or code
-    known = shipped_types().get(code)
-    return known.held_by if known else None
+    if known := shipped_types().get(code):
+        return known.held_by
+    today = catalogue.get(item.code).result if item.code in catalogue else None
+    if today and today.code == code and today.held_by:
+        return today.held_by
+    return item.result.held_by
 
 
 def states(item: ServiceItem, answers: Mapping[str, Any], fact: str) -> bool:

@@ -16,10 +16,11 @@ from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Effects, Links, ResultLink, normalize
 from services.cases.catalogue.record_types import load_types
 from services.cases.core.transaction import Transaction
-from services.cases.item_editing.linking.family_commands import FamilyDecision, save_families
+from services.cases.item_editing.linking.family_commands import FamilyDecision, list_without_holder, save_families
 from services.cases.item_editing.linking.family_rows import (
     FamilyRow,
     Service,
+    find_holder,
     find_type,
     is_printed,
     list_family_rows,
@@ -89,13 +90,18 @@ def confirm_family(tx: Transaction, ids: Sequence[str], changes: FamilyChanges) 
         )
         if link.pays and not link.once_per:
             raise InvalidInput([field_error("/once_per", "required", True)])
-        decisions.append(
-            FamilyDecision(row.services, link, changes.get("new_type", row.new_type), changes.get("is_printed"))
-        )
+        new_type = changes.get("new_type", row.new_type)
+        held_by = changes.get("held_by", "")
+        decisions.append(FamilyDecision(row.services, link, new_type, changes.get("is_printed"), held_by))
     before = store.load(tx.session)
     saved = save_families(tx.session, decisions, tx.actor.subject)
+    after = store.load(tx.session)
     if not decides_for_city(tx.actor):
-        require_own_types(tx, {link.type for link in saved.values() if link and link.type}, before)
+        types = {link.type for link in saved.values() if link and link.type}
+        types.update(code for code, known in after.own_types.items() if known != before.own_types.get(code))
+        require_own_types(tx, types, before)
+    if list_without_holder(decisions, after):
+        raise InvalidInput([field_error("/held_by", "required", True)])
     confirmed = {code: link for code, link in saved.items() if link}
     if not can_confirm_families(tx, confirmed):
         raise ActionNotAllowed("link", SIGNER)
@@ -158,6 +164,7 @@ def _family_view(tx: Transaction, rows: Sequence[FamilyRow], links: Links) -> Fa
         "record_type": row.link.record_type,
         "is_printed": is_printed(row, links),
         "can_be_printed": find_type(links, row.link.type, row.new_type).can_be_printed,
+        "held_by": find_holder(row, links),
         "is_unlimited": row.link.is_unlimited,
         "is_handed_back": row.link.is_handed_back,
         "members": list(map(_member_view, rows)),

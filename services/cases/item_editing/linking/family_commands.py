@@ -9,10 +9,11 @@ from dataclasses import dataclass, replace
 from chassis.db import change_log
 from chassis.db.database import Session
 from chassis.domain.responses.document_links import MAX_TYPE_NAME
-from chassis.domain.responses.families import EFFECTS, ONCE_PER, WITHOUT_DOCUMENT
+from chassis.domain.responses.families import EFFECTS, HOLDERS, ONCE_PER, WITHOUT_DOCUMENT
 from chassis.util import clock
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Link, Links, ResultLink, Target, normalize
 from services.cases.catalogue.links.proposals import Proposer
@@ -33,14 +34,16 @@ class FamilyDecision:
     link: ResultLink | None
     new_type: str = ""
     is_printed: bool | None = None
+    held_by: str = ""
+    """Who holds the type, in all its services. It counts only for a type of the city's own, and "" changes nothing."""
 
 
 def accept_proposed(
-    rows: Sequence[FamilyRow], links: Links, type_name: str, is_printed: bool | None = None
+    rows: Sequence[FamilyRow], links: Links, type_name: str, is_printed: bool | None = None, held_by: str = ""
 ) -> list[FamilyDecision]:
     proposed = (row for row in rows if row.state == "proposed" and (row.link.type or row.new_type))
     members = (row for row in proposed if normalize(name_type(row, links)) == normalize(type_name))
-    return [FamilyDecision(row.services, row.link, row.new_type, is_printed) for row in members]
+    return [FamilyDecision(row.services, row.link, row.new_type, is_printed, held_by) for row in members]
 
 
 def save_families(session: Session, decisions: Sequence[FamilyDecision], author: str) -> dict[str, ResultLink | None]:
@@ -49,18 +52,44 @@ def save_families(session: Session, decisions: Sequence[FamilyDecision], author:
     links = store.load(session)
     changes: dict[str, ResultLink | None] = {}
     added = []
+    holders = {}
     for decision in decisions:
         link = decision.link and _complete(decision.link, decision, links)
         if link and link.type and link.type not in links.types:
             added.append(find_or_make_type(links, decision.new_type))
+        if link and _changes_holder(link.type, decision.held_by, links):
+            holders[link.type] = decision.held_by
         changes |= {service.code: link for service in decision.services if links.results.get(service.code) != link}
     _require_record_types(session, changes)
     store.add_types(session, added)
+    store.save_holders(session, holders)
+    for code, held_by in holders.items():
+        change_log.record(session, "link", code, f"type held by {held_by}", author)
     store.save_results(session, changes, author, clock.now())
     for code, link in changes.items():
         change_log.record(session, "link", code, _describe(link), author)
     _link_own_materials(session, changes, author)
     return changes
+
+
+def _changes_holder(code: str, held_by: str, links: Links) -> bool:
+    if held_by not in ("", *HOLDERS):
+        raise InvalidInput([field_error("/held_by", "enum", list(HOLDERS))])
+    if not code or not held_by or code in shipped_types():
+        return False
+    known = links.own_types.get(code)
+    return known is None or known.lacks_holder or known.held_by != held_by
+
+
+def list_without_holder(decisions: Sequence[FamilyDecision], links: Links) -> list[str]:
+    """Return the names of the types of these saved decisions for which nobody has said who holds them."""
+    names = {}
+    for decision in decisions:
+        for service in decision.services:
+            link = links.results.get(service.code)
+            if link and link.type and links.types[link.type].lacks_holder:
+                names[link.type] = links.types[link.type].name["zh-Hans"]
+    return list(names.values())
 
 
 def _require_record_types(session: Session, changes: Mapping[str, ResultLink | None]) -> None:

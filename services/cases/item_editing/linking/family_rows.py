@@ -38,7 +38,7 @@ _SOURCES: Final = text(
     ORDER BY v.code
     """
 )
-_COMPILED_KEYS: Final = ("effect", "hand_back", "record_type")
+_COMPILED_KEYS: Final = ("effect", "hand_back", "record_type", "held_by")
 _ONLY_DECIDES: Final = ResultLink(((WHOLE_SERVICE, "decides"),))
 
 
@@ -197,6 +197,16 @@ def find_type(links: Links, code: str, new_type: str) -> DocumentType:
 
 def is_printed(row: FamilyRow, links: Links) -> bool:
     return row.link.is_printed and find_type(links, row.link.type, row.new_type).can_be_printed
+
+
+def find_holder(row: FamilyRow, links: Links) -> str | None:
+    """Return who holds the row's type of the city's own, or "" if nobody has said it. Other rows have None."""
+    if not (row.link.type or row.new_type):
+        return None
+    known = find_type(links, row.link.type, row.new_type)
+    if known.is_holder_confirmed:
+        return known.held_by
+    return "" if known.lacks_holder else None
 
 
 def name_type(row: FamilyRow, links: Links) -> str:

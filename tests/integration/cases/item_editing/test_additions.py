@@ -256,7 +256,7 @@ def test_none_of_these_needs_an_explanation_warns_the_officer_and_is_not_printed
 
 def test_none_of_these_waits_for_its_effect_where_the_situations_differ(office):
     (family,) = office.call("list_families", "unknown", "养蜂", actor=SUPERVISOR)["families"]
-    changes = {"new_type": "养蜂证", "effects": {"soldier": "ends", "minor": "issues"}}
+    changes = {"new_type": "养蜂证", "held_by": "person", "effects": {"soldier": "ends", "minor": "issues"}}
     office.call("confirm_family", [family["members"][0]["id"]], changes, actor=SUPERVISOR)
     office.call("publish_document_links", actor=SUPERVISOR)
     assert len(office.describe("hive")["situations"]) == 2

@@ -39,6 +39,7 @@ def imported(cases_database):
 def city(imported):
     with imported.database.transaction() as session:
         session.execute(text("DELETE FROM result_links"))
+        session.execute(text("UPDATE document_types SET held_by = NULL"))
     commands.publish_all(imported.database)
     return imported
 
@@ -56,7 +57,7 @@ def test_a_family_is_confirmed_survives_an_import_and_is_taken_back(city):
     before = get_result(city, "new")
     form = PageForm(city.pages.get(f"{URL}?q=养蜂").text, "family-1").fields
     assert city.post("/families", form).status_code == 422
-    form |= {"row": list_rows(city, "proposed", "养蜂")}
+    form |= {"row": list_rows(city, "proposed", "养蜂"), "held_by": "either"}
     assert "count=3" in city.post("/families", form).headers["location"]
     assert city.post("/families", form).status_code == 409
 
@@ -73,6 +74,49 @@ def test_a_family_is_confirmed_survives_an_import_and_is_taken_back(city):
     assert get_result(city, "new")["granted"]["required"] == ["licence_number"]
     city.post("/families", {"row": list_rows(city, "confirmed", "养蜂"), "take_back": "1"})
     assert get_result(city, "new") == before
+
+
+def test_the_page_asks_once_who_holds_a_type_of_the_citys_own(city):
+    assert 'name="held_by"' not in city.pages.get(f"{URL}?q=不动产").text
+    page = city.pages.get(f"{URL}?q=养蜂").text
+    form = PageForm(page, "family-1").fields
+    assert 'name="held_by"' in page
+    assert "held_by" not in form
+    first, *others = list_rows(city, "proposed", "养蜂")
+    assert city.post("/families", form | {"row": first}).status_code == 422
+    assert city.post("/families", form | {"row": first, "held_by": "child"}).status_code == 422
+    assert list_rows(city, "proposed", "养蜂") == [first, *others]
+
+    assert city.post("/families", form | {"row": first, "held_by": "company"}).status_code == 303
+    assert get_result(city, "new")["fields"][:2] == ["company_name", "credit_code"]
+    assert 'name="held_by"' not in city.pages.get(f"{URL}?q=养蜂").text
+    assert city.post("/families", {"row": list_rows(city, "proposed", "养蜂")}).status_code == 303
+    city.apply(publishing.plan_import(city.database, GUIDES))
+    assert {get_result(city, code)["held_by"] for code in ("new", "change", "end")} == {"company"}
+
+    edit = f"/edit?row={list_rows(city, 'confirmed', '养蜂')[-1]}"
+    form = PageForm(city.pages.get(URL + edit).text, "effects").fields
+    assert city.post(f"/families{edit}", form | {"held_by": "person"}).status_code == 303
+    assert get_result(city, "new")["held_by"] == "person"
+    assert "company_name" not in get_result(city, "new")["fields"]
+    assert city.call("list_families", "confirmed", actor=OPERATOR)["outdated"] == 0
+
+
+def test_the_command_warns_of_a_missing_holder_and_the_sheet_supplies_it(city, tmp_path):
+    assert "who holds 养蜂证" in city.run("--confirm", "养蜂证")[2]
+    assert "held_by" not in get_result(city, "new")
+    sheet = tmp_path / "families.csv"
+    head = "证照类型,作用,长期有效,交回原证,确认,情形,事项编码,持证人\n养蜂证,核发,,,是,,new|,单位\n"
+    sheet.write_text(f"{head}养蜂证,注销,,,是,,end|,个人\n")
+    assert "the same in all rows" in city.run(str(sheet))[2]
+    sheet.write_text(head)
+    assert "3 services updated" in city.run(str(sheet))[1]
+    assert city.run()[1].count(",单位") == 3
+
+
+def test_the_command_takes_the_holder(city):
+    city.run("--confirm", "养蜂证", "--held-by", "company")
+    assert get_result(city, "new")["held_by"] == "company"
 
 
 def test_enquiries_and_reports_are_proposed_confirmed_and_kept_by_an_import(city):
@@ -119,7 +163,7 @@ def test_each_situation_gets_its_effect(city):
     for effects in ({"open": "pays"}, {"": "prints"}):
         with pytest.raises(InvalidInput, match="/effects"):
             city.call("confirm_family", [row], {"effects": effects, "once_per": {row: "person"}}, actor=OPERATOR)
-    city.post(f"/families/edit?row={row}", form | {"new_type": "摊位卡"})
+    city.post(f"/families/edit?row={row}", form | {"new_type": "摊位卡", "held_by": "person"})
     assert get_result(city, "stall")["situation_effects"] == {"close": "ends"}
 
 
@@ -135,7 +179,7 @@ def test_a_supervisor_decides_only_about_their_own_services_and_licences(city):
             city.call(*request, actor=replace(SUPERVISOR, roles=("officer", "editor")))
     with pytest.raises(NotFound):
         city.call("confirm_family", stall, {}, actor=SUPERVISOR)
-    city.call("confirm_family", list_rows(city, "proposed", "养蜂"), {}, actor=SUPERVISOR)
+    city.call("confirm_family", list_rows(city, "proposed", "养蜂"), {"held_by": "person"}, actor=SUPERVISOR)
     with pytest.raises(ActionNotAllowed, match="foreign-type"):
         city.call(
             "confirm_family",
@@ -165,8 +209,8 @@ def test_a_property_certificate_is_printed_only_if_somebody_says_so(city, tmp_pa
 
     sheet = tmp_path / "families.csv"
     (row,) = [line for line in city.run()[1].splitlines() if "deed|" in line]
-    head = city.run()[1].splitlines()[0].removesuffix(",记录类型,不得重复给付,合并核查代码")
-    row = row.replace("核发,,,", "核发,,,是").removesuffix(",是,,,")
+    head = city.run()[1].splitlines()[0].removesuffix(",记录类型,不得重复给付,合并核查代码,持证人")
+    row = row.replace("核发,,,", "核发,,,是").removesuffix(",是,,,,")
     sheet.write_text(f"{head}\n{row},也许\n")
     assert "must be" in city.run(str(sheet))[2]
     sheet.write_text(f"{head}\n{row},否\n")

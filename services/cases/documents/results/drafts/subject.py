@@ -5,14 +5,12 @@ from __future__ import annotations
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, DraftSubject
 from chassis.domain.text_placeholders import drop_placeholder
 from onehall.contracts.doubts.words import is_placeholder
+from services.cases.catalogue.subject_question import APPLICATION_TEXT, SUBJECT
 from services.cases.catalogue.subject_requirement import names_subject, needs_subject
 from services.cases.core.information_requests import find_current_item, may_be_information_request
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.composition import Draft
 from services.cases.documents.results.edits import POINTER
-
-SUBJECT = "application_subject"
-APPLICATION_TEXT = "application_text"
 
 
 def is_required(tx: Transaction, draft: Draft) -> bool:
@@ -22,8 +20,8 @@ def is_required(tx: Transaction, draft: Draft) -> bool:
         return False
     if not needs_subject(basis.item.description, basis.approval.effect, basis.answers.keys()):
         return False
-    today = find_current_item(tx, basis.case).description.get("result", {})
-    if today.get("is_about_applicant_only") or may_be_information_request(tx, basis.case):
+    today = find_current_item(tx, basis.case).result
+    if (today and today.is_about_applicant_only) or may_be_information_request(tx, basis.case):
         return False
     # A successor also states the rows of its predecessor, which may be from a service with a form of its own.
     return not names_subject(draft.content.fields.keys() - {LICENCE_PARTICULARS})

@@ -7,9 +7,11 @@ import pytest
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
+from services.cases.catalogue.document_kinds import make_own_type
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.links.model import Link, Links, ResultLink, Target
 from services.cases.catalogue.source.compiler import compile_item
+from services.cases.catalogue.source.translations import in_all_languages
 from services.cases.documents.results.queries import get_result
 from services.cases.documents.results.rate_limits import ResultKeys
 from services.cases.documents.verification import verify
@@ -31,11 +33,15 @@ WORKER = {"full_name": "王铁柱", "id_number": "440524188001010014"}
 PERSON = {"name": "李桂芳", "is_name_confirmed": True, "documents": [["id_number", MEMBER["id_number"]]]}
 PERSON |= {"verification": {"method": "counter", "at": "2026-01-01T00:00:00+00:00"}}
 COMPANY = {"name": "青竹有限公司", "address": "幸福路5号", "representative": "王建国", "is_deregistered": False}
+OWN_TYPES = {
+    "city-production": make_own_type("city-production", in_all_languages("生产许可证"), "company"),
+    "city-guard": make_own_type("city-guard", in_all_languages("保安员证"), "person"),
+}
 
 
 def service(code, effect, licence=CARD, is_printed=True, **keys):
     family = ResultLink((("", effect),), licence, is_printed=is_printed)
-    links = Links(LINKS, results={code: family}, may_limit_to_situations=True)
+    links = Links(LINKS, OWN_TYPES, results={code: family}, may_limit_to_situations=True)
     return ServiceItem(compile_item(GUIDE | {"code": code} | keys, code, online=True, links=links))
 
 
@@ -44,6 +50,8 @@ SERVICES = [
     service("renew", "renews"),
     service("firms", "issues", audience="organisation"),
     service("drugs", "issues", "cn-drug-business-licence"),
+    service("production", "issues", "city-production"),
+    service("guard", "issues", "city-guard"),
     service("deed", "issues", "cn-property-certificate", is_printed=False),
     service(
         "cancel",
@@ -139,7 +147,7 @@ def test_an_employer_is_not_warned_of_the_licences_of_other_employees(company):
 
 def test_a_case_from_before_its_family_names_the_person(company):
     city = LinkDriver(company.database, [GUIDE | {"code": "early", "name": "残疾人证新办"}], "families")
-    number = company.given(catalogue=city.catalogue).apply("early")
+    number = company.given(catalogue=city.catalogue).apply("early", application_subject="肢体残疾")
     city.run("--confirm", "残疾人证")
     today = company.given(catalogue=city.catalogue)
     today.approve_anyway(number)
@@ -152,11 +160,17 @@ def test_a_form_that_asks_only_for_the_handler_leads_to_a_decision(company):
     assert company.approve(number)["form"] == "decision"
 
 
-def test_a_companys_licence_needs_a_company(person):
-    number = person.apply("drugs")
+def test_a_citys_own_licence_for_persons_names_the_employee(company):
+    result = company.approve(company.apply("guard", **WORKER))
+    assert (result["form"], result["named"]) == ("certificate", WORKER["full_name"])
+
+
+@pytest.mark.parametrize("item", ["drugs", "production"])
+def test_a_companys_licence_needs_a_company(person, item):
+    number = person.apply(item)
     assert "no-holder" in person.list_warnings(number)
     assert person.approve(number)["form"] == "decision"
-    assert person.approve(person.apply("drugs", company_name="青竹药房"))["form"] == "certificate"
+    assert person.approve(person.apply(item, company_name="青竹药房"))["form"] == "certificate"
 
 
 def test_a_licence_that_is_not_printed_keeps_its_number_and_last_day(person):
