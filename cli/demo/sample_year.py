@@ -58,7 +58,7 @@ from services.cases.reports.findings import aggregation
 from services.identity.core import store as identity_store
 from services.identity.core.assurance import TAKE_OVER
 from services.identity.core.transaction import Transaction as IdentityTransaction
-from services.identity.demo import ACCOUNTS, CLIENT_SECRET
+from services.identity.demo import ACCOUNTS, CLIENT_SECRET, DEPARTMENTS
 from services.identity.people.persons.account_provisioning import find_or_open
 from services.identity.people.persons.id_documents import read_card
 from services.identity.people.staff.queries import find
@@ -74,7 +74,9 @@ from services.rating.transaction import Transaction as RatingTransaction
 _SURNAMES: Final = "王李张刘陈杨赵黄周吴"
 _GIVEN: Final = ("秀英", "国强", "丽华", "建平", "晓燕", "志远", "玉兰", "文斌")
 _OFFICERS: Final = {
-    str(account.department): account for account in ACCOUNTS if account.roles == ("officer",) and not account.hall
+    str(account.department): account
+    for account in ACCOUNTS
+    if account.roles == ("officer",) and not account.hall and account.department in DEPARTMENTS
 }
 _IS_COUNTED: Final = text(
     """

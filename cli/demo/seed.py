@@ -16,6 +16,7 @@ from cli.common.settings_and_databases import OperatorSettings
 from cli.demo.guides import seed_guides
 from cli.demo.offers import seed_offer
 from cli.demo.records import seed_record_registers
+from cli.demo.signing import seed_rule
 from services.cases.casework.standard_texts.demo import seed_texts
 from services.cases.core.partners.demo import seed_partner
 from services.cases.documents.evidence_sources.demo import seed_registers
@@ -45,6 +46,7 @@ def create(settings: OperatorSettings) -> None:
             # the emails about the company and the offer leave as soon as the platform runs
             set_default_language(tx.session, [COMPANY_OWNER], current_language())
     seed_offer(database)
+    seed_rule(database)
     with database.transaction() as session:
         for department in DEPARTMENTS:
             subscriptions.add_own_subscription(

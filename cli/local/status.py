@@ -27,8 +27,8 @@ Demo accounts (local runs only), password onehall-demo:
   officer2             department market-regulation
   officer3, officer4   departments medical-insurance, human-resources
   clerk2, officer5     like clerk and officer, but at a hall in Chengdu
-  supervisor           for the officers of civil-affairs; gets overdue notices
-  supervisor2          for the officers of human-resources
+  supervisor           for civil-affairs, and supervisor2 for human-resources
+  officer6             landscaping: proposes; reviewer and signer act next
   editor               changes the services of civil-affairs
   operator, auditor    run and check the platform
   leader, leader2      read the report on the city, and on one district

@@ -95,6 +95,7 @@ from gateway.pages.department import (
     letters,
     monthly_findings,
     setup,
+    signing_rule,
     staff_guide,
     standard_texts,
     statistics,
@@ -409,6 +410,7 @@ _add(item_documents.router)
 _add(item_parts.router)
 _add(item_agreement.router)
 _add(standard_texts.router)
+_add(signing_rule.router)
 _add(case_systems.router)
 _add(case_files.router)
 for page_router in (message_form.router, message_threads.own, message_threads.work, public_answers.router):

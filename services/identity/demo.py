@@ -25,6 +25,8 @@ DEPARTMENTS = {
     "medical-insurance": "医疗保障局",
     "human-resources": "人力资源和社会保障局",
 }
+SIGNING_DEPARTMENT = "landscaping"
+"""The department whose decisions are reviewed and signed. It has no client and no sample cases."""
 CASE_SYSTEM = "civil-affairs-system"
 """The client of a department's own case system, for whoever builds one (`onehall/departments/sample.py`)."""
 LIBRARY = "city-library"
@@ -59,6 +61,9 @@ ACCOUNTS = (
     Account("", "leader", "高志远", roles=(LEADER,), region="511600"),
     Account("", "leader2", "许文清", roles=(LEADER,), region="511602"),
     _account("supervisor2", "马春梅", "officer", "supervisor", department="human-resources"),
+    _account("officer6", "邓文杰", "officer", department=SIGNING_DEPARTMENT),
+    _account("reviewer", "曹雪梅", "officer", department=SIGNING_DEPARTMENT),
+    _account("signer", "彭国栋", "officer", "supervisor", department=SIGNING_DEPARTMENT),
 )
 
 COMPANY_OWNER = "owner"

@@ -41,6 +41,9 @@ ACCOUNTS: Final = (
     DemoAccount("officer5", "officer", "civil-affairs", "chengdu-centre"),
     DemoAccount("leader2", "leader", region="511602"),
     DemoAccount("supervisor2", "supervisor", "human-resources"),
+    DemoAccount("officer6", "officer", "landscaping"),
+    DemoAccount("reviewer", "officer", "landscaping"),
+    DemoAccount("signer", "supervisor", "landscaping"),
 )
 """The accounts that `identity` seeds. The page folds away all but the first of each role."""
 

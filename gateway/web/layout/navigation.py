@@ -86,6 +86,7 @@ _SETUP: Final = (
         {"officer"},
         Link("setup.texts", "/department/bulletins", "navigation.bulletins", "speakerphone", "setup.bulletins"),
     ),
+    ({"supervisor"}, Link("setup.staff", "/department/signing", "signing-rule.title", "certificate", "setup.signing")),
     ({"supervisor"}, Link("setup.staff", "/department/new-staff", "new-staff.title", "users", "setup.new-staff")),
 )
 """What a department sets up now and then. The sidebar has one link for all of it, and keeps to the daily work."""

@@ -135,6 +135,7 @@ from onehall.contracts.events.proposals import (
     ReviewWanted,
     SignatureWanted,
     SignerLacking,
+    SigningRuleEased,
 )
 from onehall.contracts.events.queue_tickets import TicketChanged
 from onehall.contracts.events.ratings import (
@@ -283,6 +284,7 @@ EVENTS: tuple[type[Event], ...] = (
     ReviewWanted,
     SignatureWanted,
     SignerLacking,
+    SigningRuleEased,
     WorkAppointmentOff,
     ItemChanged,
     ItemReviewEnded,
@@ -535,6 +537,7 @@ __all__ = [
     "SignatureWanted",
     "SignedIn",
     "SignerLacking",
+    "SigningRuleEased",
     "StaffAdded",
     "StaffAppointed",
     "StaffEvent",

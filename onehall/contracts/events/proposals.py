@@ -3,6 +3,9 @@ systems."""
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
+from onehall.contracts.events.base import Event
 from onehall.contracts.events.handling import WorkNotice
 
 
@@ -46,3 +49,20 @@ class ConfirmationWanted(WorkNotice):
     """An officer wants to take back a decision, and a signer has to confirm that. Each gets an event of their own."""
 
     type = "work.confirmation-wanted"
+
+
+@dataclass(frozen=True, slots=True)
+class SigningRuleEased(Event):
+    """A supervisor has lowered a level of the office's rule, or named themselves. `account` is one of its signers."""
+
+    type = "work.signing-rule-eased"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice

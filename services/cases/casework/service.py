@@ -28,6 +28,7 @@ from services.cases.casework.reminders.service import ReminderEntrypoints
 from services.cases.casework.result_entries.commands import save_entries
 from services.cases.casework.second_officer_confirmation.service import SecondOfficerEntrypoints
 from services.cases.casework.signing.service import SigningEntrypoints
+from services.cases.casework.signing_rules.service import SigningRuleEntrypoints
 from services.cases.casework.standard_texts.service import StandardTextEntrypoints
 from services.cases.casework.step_records.commands import save_step_record
 from services.cases.casework.undo_entry.service import UndoEntrypoints
@@ -52,6 +53,7 @@ class CaseworkEntrypoints(
     ReminderEntrypoints,
     SecondOfficerEntrypoints,
     SigningEntrypoints,
+    SigningRuleEntrypoints,
     StandardTextEntrypoints,
     UndoEntrypoints,
 ):

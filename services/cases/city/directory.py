@@ -24,6 +24,7 @@ _SHORT_NAMES: Final = {
 """The English names that pages show for these departments, unless a city declares them."""
 _DEMO_DEPARTMENTS: Final = (*_SHORT_NAMES, "public-security")
 _DEMO_FUND: Final = {"zh-Hans": "住房公积金管理中心", "en": "Housing Fund Centre"}
+_DEMO_LANDSCAPING: Final = {"zh-Hans": "园林绿化局", "en": "Landscaping Bureau"}
 _DEMO_COUNTY: Final = {"code": "511621", "name": {"zh-Hans": "四川省广安市岳池县", "en": "Yuechi County, Sichuan"}}
 """The third district of the demo's guides. The shipped file cannot have it, because platforms without a directory of
 their own show that."""
@@ -64,6 +65,7 @@ def of_demo() -> Directory:
     ]
     departments = [{"code": code, "name": department_codes.name_of(code)} for code in _DEMO_DEPARTMENTS]
     departments.append({"code": "housing-fund", "name": dict(_DEMO_FUND)})
+    departments.append({"code": "landscaping", "name": dict(_DEMO_LANDSCAPING)})
     # The fund has no staff in the demo, so nobody would answer a message to it.
     fund = {"department": "housing-fund", "region": "511602", "only_issues": True}
     directory["offices"].append({"code": office_code("housing-fund", "511602"), **fund})

@@ -4,7 +4,13 @@ from __future__ import annotations
 
 from chassis.db.database import Session
 from onehall.contracts.envelope import Envelope
-from onehall.contracts.events import GuardianshipToCheck, ItemReviewEnded, ItemReviewWanted, WorkShared
+from onehall.contracts.events import (
+    GuardianshipToCheck,
+    ItemReviewEnded,
+    ItemReviewWanted,
+    SigningRuleEased,
+    WorkShared,
+)
 from services.notify import store
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.handlers.events import read_text, require_event
@@ -34,4 +40,9 @@ def notify_of_review(session: Session, envelope: Envelope) -> None:
 
 def notify_second_clerk(session: Session, envelope: Envelope) -> None:
     event = require_event(envelope, GuardianshipToCheck)
+    store.add_notification(session, Notice(envelope.id, envelope.type, event.account, envelope.time), DEFAULT_CHANNELS)
+
+
+def notify_signer(session: Session, envelope: Envelope) -> None:
+    event = require_event(envelope, SigningRuleEased)
     store.add_notification(session, Notice(envelope.id, envelope.type, event.account, envelope.time), DEFAULT_CHANNELS)

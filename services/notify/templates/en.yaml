@@ -183,6 +183,7 @@ short-subjects:
   mandate.offered: Act for somebody?
   work.guardianship-to-check: Guardian to check
   work.staff-added: Accounts to check
+  work.signing-rule-eased: Signing rule eased
   work.unstaffed: Service lacks staff
   work.unstaffed-further: Service lacks staff
   work.item-review-wanted: Change needs review
@@ -435,6 +436,13 @@ events:
       Somebody has been given a role in your department, or an operator has corrected or reset an account, or issued its invitation again.
 
       Please check the list. If somebody on it does not work here, or did not ask for the change, tell an auditor and have the account disabled.
+
+  work.signing-rule-eased:
+    subject: "Your office's rule for signatures was eased"
+    body: |
+      A supervisor has reduced the number of people that some decisions take, or has named themselves as a reviewer or signer.
+
+      Please check the list of changes. Cases filed earlier keep the steps that they needed.
 
   work.unstaffed:
     subject: "No officer works on {{ item }}"

@@ -24,9 +24,6 @@ class _Period:
     level: Level
     ended_by: Rule | None
 
-    def counts_for(self, filed_at: datetime | None) -> bool:
-        return self.ended_by is None or (filed_at is not None and self.ended_by.saved_at >= filed_at)
-
 
 class RuleBook:
     def __init__(self, versions: Iterable[Rule] = ()) -> None:
@@ -45,26 +42,27 @@ class RuleBook:
 
     def list_in_force(self, work: Work, successors: Successors) -> Sequence[Rule]:
         """Return the rules for a case that is filed now. There are several only after a merger."""
-        return self._list_periods(work, successors)[-1].rules
+        return self._list_periods(work, successors, None)[-1].rules
 
     def find_requirement(
         self, work: Work, successors: Successors, filed_at: datetime | None = None, floor: Level = Level.ALONE
     ) -> Requirement:
         """Return what a case requires that was filed at this time, or else one that is filed from now on. `floor` is
         the level that it had before a transfer."""
-        periods = [period for period in self._list_periods(work, successors) if period.counts_for(filed_at)]
+        periods = self._list_periods(work, successors, filed_at)
         level = max(floor, *(period.level for period in periods))
         reviewers = _list_accounts(periods, Level.REVIEWED, floor) if level is Level.REVIEWED else ()
         signers = _list_accounts(periods, Level.SIGNED, floor) if level >= Level.SIGNED else ()
         return Requirement(level, reviewers, signers)
 
-    def _list_periods(self, work: Work, successors: Successors) -> list[_Period]:
+    def _list_periods(self, work: Work, successors: Successors, since: datetime | None) -> list[_Period]:
+        """Return the periods since that time, the present one last."""
         periods = []
         newest: dict[str, dict[str, Rule]] = defaultdict(dict)
         for version in (*self._list_relevant(work, successors), None):
-            rules = _select_rules(newest.values(), work)
-            level = max((rule.level_for(work.item, work.has_stake) for rule in rules), default=Level.ALONE)
-            periods.append(_Period(rules, level, version))
+            if version is None or (since is not None and version.saved_at >= since):
+                rules = _select_rules(newest.values(), work)
+                periods.append(_Period(rules, find_level(rules, work), version))
             if version is not None:
                 newest[version.department][version.region] = version
         return periods
@@ -77,6 +75,10 @@ class RuleBook:
             if department == current or successors.current(department, work.region, work.item) == current:
                 versions.extend(self.list_versions(department))
         return sorted(versions, key=lambda version: version.serial)
+
+
+def find_level(rules: Iterable[Rule], work: Work) -> Level:
+    return max((rule.level_for(work.item, work.has_stake) for rule in rules), default=Level.ALONE)
 
 
 def _select_rules(departments: Iterable[dict[str, Rule]], work: Work) -> list[Rule]:
