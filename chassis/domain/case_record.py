@@ -246,10 +246,19 @@ class ListRow(TypedDict):
     approved_at: str | None
 
 
+class Signature(TypedDict):
+    """`by` is null in the applicant's export of their personal data."""
+
+    role: Literal["proposed", "reviewed", "signed"]
+    by: Person | None
+    at: str
+
+
 class Grounds(TypedDict):
     """What a decision rests on. Only an automatic one has `checks` and `documents`. `warnings` are the confirmed ones
     that concern no other case. They are null if the caller did not ask for warnings. `reason` is
-    null unless the officer has written it for the case file."""
+    null unless the officer has written it for the case file. Only a decision that was proposed and then signed has
+    `signatures`."""
 
     is_automatic: bool
     checks: list[CheckOutcome]
@@ -259,6 +268,7 @@ class Grounds(TypedDict):
     warnings: list[str] | None
     steps_not_passed: list[Texts]
     reason: str | None
+    signatures: NotRequired[list[Signature]]
 
 
 class Result(TypedDict):

@@ -20,6 +20,7 @@ def describe_grounds(
     if grounds is None:
         yield t("grounds.title"), t("grounds.not-recorded")
         return
+    yield from describe_signatures(grounds, t, name, moment)
     checks = [
         t("archive.pair", label=t(f"grounds.check.{check['check']}"), value=t(f"grounds.outcome.{check['outcome']}"))
         for check in grounds["checks"]
@@ -43,6 +44,14 @@ def describe_grounds(
     if grounds["steps_not_passed"] or grounds["reason"]:
         lines["grounds.reason"] = [grounds["reason"] or t("grounds.reason-internal")]
     yield from ((t(key), "\n".join(texts)) for key, texts in lines.items() if texts)
+
+
+def describe_signatures(
+    grounds: Grounds, t: Catalogue, name: Callable[[Person], str], moment: Callable[[str], str]
+) -> Iterator[Row]:
+    for signature in grounds.get("signatures", ()):
+        who = name(signature["by"]) if signature["by"] else "—"
+        yield t(f"grounds.signature.{signature['role']}"), f"{who} · {moment(signature['at'])}"
 
 
 def describe_internal_warnings(kinds: Sequence[str], t: Catalogue) -> list[Row]:

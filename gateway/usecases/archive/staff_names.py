@@ -17,6 +17,8 @@ def list_unnamed(export: Export) -> list[Person]:
         grounds = result.get("grounds")
         if grounds and grounds["list_row"]:
             people.append(grounds["list_row"]["approved_by"])
+        if grounds:
+            people += [signature["by"] for signature in grounds.get("signatures", ())]
     if export["internal"]:
         people += [note["by"] for note in export["internal"]["entries"]]
     return [person for person in people if person and not person["name"] and not person["system"]]

@@ -19,7 +19,7 @@ from services.cases.documents.attachments.views import to_check_view
 from services.cases.documents.results import official_seal_store, store
 from services.cases.documents.results.access import issuer_in
 from services.cases.documents.results.domain import VALID, Result
-from services.cases.documents.results.grounds_view import describe_grounds, find_approver
+from services.cases.documents.results.grounds_view import describe_grounds, list_staff
 from services.cases.documents.results.photos import photo_of
 from services.cases.documents.results.views import printed_view
 from services.cases.rules.workflow.case import Case
@@ -57,9 +57,9 @@ def collect_results(
     printable = {}
     for result, content in store.list_of_case(tx.session, tx.ciphers.results, case.number):
         printed = printed_view(result, content, item, issuer_in(tx, result, item))
-        approver = find_approver(content)
+        staff = list_staff(content)
         described = _describe(tx, result, printed)
-        described["grounds"] = describe_grounds(result, content, item, load_people(tx, [approver]) if approver else {})
+        described["grounds"] = describe_grounds(result, content, item, load_people(tx, staff) if staff else {})
         results.append(described)
         if content.grounds and content.grounds.is_lost:
             inventory.add_gap("key-lost", result.document_number)

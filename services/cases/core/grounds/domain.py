@@ -73,6 +73,20 @@ class ListRow:
     """In ISO 8601."""
 
 
+class SigningRole(StrEnum):
+    PROPOSED = "proposed"
+    REVIEWED = "reviewed"
+    SIGNED = "signed"
+
+
+@dataclass(frozen=True, slots=True)
+class Signature:
+    role: SigningRole
+    account: str
+    at: str
+    """In ISO 8601."""
+
+
 @dataclass(frozen=True, slots=True)
 class Grounds:
     """An automatic approval brings `checks`, `documents` and `answers`. The decision adds the rest."""
@@ -92,4 +106,6 @@ class Grounds:
     """Why the officer has approved all the same. Its field has said that the case file prints it."""
     unconfirmed: Sequence[str] = ()
     """The findings about a payment that nobody has confirmed. They name other cases, so no case file has them."""
+    signatures: Sequence[Signature] = ()
+    """Who has proposed, reviewed and signed the decision, in this order. Empty if one person has decided."""
     is_lost: bool = False

@@ -14,7 +14,7 @@ from sqlalchemy import text
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from services.cases.core.grounds.domain import Check, DocumentProof, Ground, Grounds, ListRow, Outcome, Source
+from services.cases.core.grounds.domain import Check, DocumentProof, Ground, Grounds, ListRow, Outcome, Signature, SigningRole, Source
 
 _SAVE: Final = Prepared(
     "save_grounds", "INSERT INTO decision_grounds (result, content) VALUES (CAST(:result AS uuid), :content)"
@@ -54,9 +54,14 @@ def decrypt(cipher: DataCipher, result: str, content: bytes) -> Grounds:
         warnings=saved["warnings"],
         steps_not_passed=saved["steps_not_passed"],
         printed_reason=saved["printed_reason"],
-        # stored grounds may lack this member
+        # stored grounds may lack these members
+        signatures=[_parse_signature(signature) for signature in saved.get("signatures", ())],
         unconfirmed=saved.get("unconfirmed", ()),
     )
+
+
+def _parse_signature(saved: dict[str, str]) -> Signature:
+    return Signature(SigningRole(saved["role"]), saved["account"], saved["at"])
 
 
 def _parse_by_name(saved: dict[str, Any]) -> dict[str, Ground]:

@@ -21,14 +21,14 @@ _PERIOD: Final = {"zh-Hans": "有效期限", "zh-Hant": "有效期限", "en": "P
 def describe_grounds(
     result: Result, content: Content, item: ServiceItem, people: Mapping[str, case_record.Person]
 ) -> case_record.Grounds | None:
-    """Return what the applicant may read, or None if nothing was recorded or can be decrypted. The approver of a list
-    is named only if they are among the `people`."""
+    """Return what the applicant may read, or None if nothing was recorded or can be decrypted. Members of staff
+    (`list_staff`) are named only if they are among the `people`."""
     grounds = content.grounds
     if grounds is None or grounds.is_lost:
         return None
     documents = {document["code"]: document["name"] for document in item.description.get("documents", ())}
     steps = {step["code"]: step["name"] for step in item.description.get("steps", ())}
-    return {
+    described: case_record.Grounds = {
         "is_automatic": content.is_automatic,
         "checks": [{"check": check.value, "outcome": outcome.value} for check, outcome in grounds.checks.items()],
         "documents": [
@@ -41,14 +41,18 @@ def describe_grounds(
         "steps_not_passed": [steps[code] for code in grounds.steps_not_passed],
         "reason": grounds.printed_reason,
     }
+    if grounds.signatures:
+        described["signatures"] = [
+            {"role": signature.role.value, "by": people.get(signature.account), "at": signature.at}
+            for signature in grounds.signatures
+        ]
+    return described
 
 
 def describe_for_staff(tx: Transaction, result: Result, content: Content, item: ServiceItem) -> dict[str, Any]:
-    people = {}
-    if approver := find_approver(content):
-        people[approver] = case_record.Person(
-            account=approver, name=names_of(tx, [approver]).get(approver), system=None
-        )
+    staff = list_staff(content)
+    names = names_of(tx, staff)
+    people = {account: case_record.Person(account=account, name=names.get(account), system=None) for account in staff}
     grounds = describe_grounds(result, content, item, people)
     view = {"grounds": grounds, "internal_warnings": list_internal_warnings(content)}
     return view | {"unconfirmed": content.unconfirmed} if content.unconfirmed else view
@@ -59,9 +63,15 @@ def list_internal_warnings(content: Content) -> list[str]:
     return [kind for kind in confirmed or () if kind not in PRINTED]
 
 
-def find_approver(content: Content) -> str | None:
-    row = content.grounds.list_row if content.grounds else None
-    return row.approved_by if row else None
+def list_staff(content: Content) -> list[str]:
+    """Return the accounts that the grounds name."""
+    grounds = content.grounds
+    if grounds is None:
+        return []
+    accounts = [signature.account for signature in grounds.signatures]
+    if grounds.list_row and grounds.list_row.approved_by:
+        accounts.append(grounds.list_row.approved_by)
+    return accounts
 
 
 def _name_document(names: Mapping[str, case_record.Texts], code: str) -> case_record.Texts:
