@@ -361,15 +361,42 @@ class CaseRecord(TypedDict):
     erasures: NotRequired[list[Erased]]
 
 
-class InternalEntry(TypedDict):
-    """`about` is the step of a record, the department that was asked for an opinion, or the action to confirm."""
+InternalKind = Literal[
+    "note",
+    "opinion-request",
+    "opinion",
+    "confirmation-request",
+    "step-record",
+    "proposal",
+    "proposal-passed",
+    "proposal-signed",
+    "proposal-returned",
+    "proposal-withdrawn",
+    "proposal-void",
+]
 
-    kind: Literal["note", "opinion-request", "opinion", "confirmation-request", "step-record"]
+
+class ProposedResult(TypedDict):
+    """What an approval would have issued on the day of its proposal."""
+
+    name: Texts
+    valid_from: str | None
+    valid_until: str | None
+    fields: list[Field]
+    annex: list[dict[str, Any]]
+
+
+class InternalEntry(TypedDict):
+    """`about` is the step of a record, the department that was asked for an opinion, the action to confirm, the
+    proposed action, or why a proposal is void. Only a proposed approval that was not signed has a `result`."""
+
+    kind: InternalKind
     at: str
     by: Person | None
     about: str | None
     text: str | None
     answers: dict[str, Any] | None
+    result: NotRequired[ProposedResult]
 
 
 class InternalRecord(TypedDict):

@@ -173,6 +173,15 @@ class FindingDetails(TypedDict):
     officer_name: str | None
 
 
+class WaitingProposal(TypedDict):
+    """A proposal that the reader may pass or sign now."""
+
+    action: Literal["approve", "refuse"]
+    waits_for: Literal["reviewer", "signer"]
+    proposed_by: str | None
+    """the officer's name, if it is known"""
+
+
 class CaseRow(CaseView):
     """A row of a list of cases. Each list adds some of these fields."""
 
@@ -198,6 +207,8 @@ class CaseRow(CaseView):
     licence_ends_on: NotRequired[str]
     referral_reasons: NotRequired[list[str]]
     helping_office: NotRequired[Office | None]
+    is_proposed: NotRequired[bool]
+    proposal: NotRequired[WaitingProposal]
 
 
 class CaseList(TypedDict):

@@ -393,6 +393,8 @@ _UNPUBLISHED_IN_CASE: Final = {
     "licence_ends_on",
     "referral_reasons",
     "helping_office",
+    "is_proposed",
+    "proposal",
     "township",
 }
 

@@ -21,6 +21,7 @@ from chassis.domain.case_record import (
     InternalEntry,
     InternalRecord,
     Party,
+    ProposedResult,
     Result,
 )
 from gateway.i18n import Catalogue
@@ -321,12 +322,19 @@ def _describe_result(words: Wording, result: Result) -> Iterator[Row]:
     yield t("result.number"), result["number"]
     yield t("archive.issued"), f"{t.day(result['issued_on'])} {t.pick(result['issuer'])}"
     yield t("archive.status"), _describe_status(words, result)
+    if result["ends"]:
+        yield t("archive.ends"), join_lines(*result["ends"])
+    yield from _describe_values(words, result)
+    for download in result["downloads"]:
+        yield t("archive.downloaded"), f"{words.moment(download['at'])} · {t.word('actor', download['role'])}"
+
+
+def _describe_values(words: Wording, result: Result | ProposedResult) -> Iterator[Row]:
+    t = words.translate
     if result["valid_from"]:
         yield t("archive.valid-from"), t.day(result["valid_from"])
     if result["valid_until"]:
         yield t("archive.valid-until"), t.day(result["valid_until"])
-    if result["ends"]:
-        yield t("archive.ends"), join_lines(*result["ends"])
     yield from in_words(map(dict, result["fields"]), t)
     for table in result["annex"]:
         for index, row in enumerate(table["rows"], 1):
@@ -334,8 +342,6 @@ def _describe_result(words: Wording, result: Result) -> Iterator[Row]:
                 mark_statement(f"{t.pick(table['title'])} {index}", table, t),
                 join_lines(*(words.pair(*cell) for cell in in_words(row, t))),
             )
-    for download in result["downloads"]:
-        yield t("archive.downloaded"), f"{words.moment(download['at'])} · {t.word('actor', download['role'])}"
 
 
 def _describe_status(words: Wording, result: Result) -> str:
@@ -380,7 +386,7 @@ def _describe_file(words: Wording, file: File) -> Row:
 
 def _describe_internal_entry(words: Wording, entry: InternalEntry) -> str:
     t = words.translate
-    lines = [f"{t('archive.kind-' + entry['kind'])} · {words.person(entry['by'])}"]
+    lines = [" · ".join(filter(None, [t(f"archive.kind-{entry['kind']}"), words.person(entry["by"])]))]
     if entry["kind"] == "step-record":
         step = next(step for step in words.service["steps"] if step["code"] == entry["about"])
         item = {"form": step["form"], "layout": [{"fields": list(Form.of({"form": step["form"]}).questions)}]}
@@ -389,4 +395,11 @@ def _describe_internal_entry(words: Wording, entry: InternalEntry) -> str:
         lines += [words.pair(field.label, form.answer(field, masked=False)) for field in form.answered]
     elif entry["kind"] in ("opinion-request", "opinion"):
         lines.append(t.word("department", entry["about"]))
+    elif entry["kind"] == "proposal":
+        lines.append(t(f"work.proposed-{entry['about']}"))
+    elif entry["kind"] == "proposal-void":
+        lines.append(t(f"archive.void-{entry['about']}"))
+    if result := entry.get("result"):
+        lines.append(t.pick(result["name"]))
+        lines += [words.pair(*row) for row in _describe_values(words, result)]
     return join_lines(*lines, entry["text"])

@@ -78,7 +78,8 @@ async def _page(page: Page, query: WorklistQuery, status: int = 200) -> Response
     assigned = query.assigned
     work, others = await asyncio.gather(_list(page, chosen, query.cursor, assigned, sort), _other_work(page))
     known, counts, zone = work.get("colleagues", []), work.get("counts", {}), page.state.zone
-    page.work_counts = work_badges.from_worklist(counts | (others or {}))
+    proposals = work.get("proposals", {})
+    page.work_counts = work_badges.from_worklist(counts | (others or {}), sum(proposals.values()))
     is_open, filters = chosen not in NOT_ASSIGNED, {"shown": chosen} | ({"assigned": assigned} if assigned else {})
     return page.render(
         "cases/worklist.html",
@@ -96,6 +97,7 @@ async def _page(page: Page, query: WorklistQuery, status: int = 200) -> Response
             (name, page.translate(f"work.shown-{name}"), _capped(counts.get(name, 0)))
             for name in _filters(work, chosen)
         ],
+        proposals=proposals,
         colleagues=known if is_open else [],
         owner=next((each for each in known if each["subject"] == assigned), None),
         time_of=partial(page.translate.time_of, zone=zone),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from chassis.domain.responses.cases import CaseRow
+from chassis.domain.responses.cases import CaseRow, WaitingProposal
 from chassis.domain.working_days import WORKING
 from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.web.dates import days_in_words, find_extended_day
@@ -30,6 +30,15 @@ class Progress(NamedTuple):
     has_come_back: bool
 
 
+class ProposalCell(NamedTuple):
+    """The state of a row in `to-confirm` that waits for the reader's review or signature."""
+
+    badge: Badge
+    summary: str
+    time_left: str
+    urgency: str
+
+
 class Row(NamedTuple):
     case: CaseRow
     number: str
@@ -38,6 +47,7 @@ class Row(NamedTuple):
     applicant: str
     filed: str
     progress: Progress | None
+    proposal: ProposalCell | None
 
 
 def rows_of(page: Page, cases: list[CaseRow], *, is_open: bool) -> list[Row]:
@@ -52,9 +62,23 @@ def rows_of(page: Page, cases: list[CaseRow], *, is_open: bool) -> list[Row]:
             case.get("applicant_label") or t("filed-by.not-recorded"),
             t.date_of(case["submitted_at"], zone),
             _progress(page, case) if is_open else None,
+            None if is_open else _describe_proposal(page, case),
         )
         for case in cases
     ]
+
+
+def _describe_proposal(page: Page, case: CaseRow) -> ProposalCell | None:
+    if "proposal" not in case:
+        return None
+    proposal = case["proposal"]
+    t = page.translate
+    summary = f"{t('work.proposed-' + proposal['action'])} · {proposal['proposed_by'] or t('work.by-colleague')}"
+    return ProposalCell(_ask_to_act(page, proposal), summary, *_time_left(page, case))
+
+
+def _ask_to_act(page: Page, proposal: WaitingProposal) -> Badge:
+    return Badge(page.translate(f"work.for-{proposal['waits_for']}"), "orange")
 
 
 def _progress(page: Page, case: CaseRow) -> Progress:
@@ -98,6 +122,10 @@ def _list_news(page: Page, case: CaseRow) -> list[Badge]:
 def _list_notes(page: Page, case: CaseRow) -> list[Badge]:
     t = page.translate
     notes = []
+    if "proposal" in case:
+        notes.append(_ask_to_act(page, case["proposal"]))
+    elif case.get("is_proposed"):
+        notes.append(Badge(t("work.proposed"), "grey"))
     if licence_ends_on := case.get("licence_ends_on"):
         notes.append(Badge(t("renewal.licence-ends", day=t.day(licence_ends_on)), "red"))
     if case.get("question") == "asked":

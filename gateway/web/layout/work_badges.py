@@ -11,12 +11,14 @@ MAX_AGE_SECONDS: Final = 300
 """After this time, the sidebar shows no counts rather than old ones."""
 _PATHS: Final = ("/work", "/work/messages", "/work/rectifications")
 _COOKIE: Final = re.compile(r"(.+)" + r"-([0-9]{1,3})" * len(_PATHS))
+_MAX_IN_COOKIE: Final = 999
 _ACCOUNT_PREFIX_LENGTH: Final = 12
 
 
-def from_worklist(counts: Mapping[str, int]) -> dict[str, int]:
-    """Return the counts by the path of their link. Colleagues' cases are not counted."""
-    own = counts.get("mine", 0) + counts.get("unassigned", 0)
+def from_worklist(counts: Mapping[str, int], proposals: int = 0) -> dict[str, int]:
+    """Return the counts by the path of their link. Colleagues' cases count only if their `proposals` wait for the
+    reader."""
+    own = min(counts.get("mine", 0) + counts.get("unassigned", 0) + proposals, _MAX_IN_COOKIE)
     return dict(zip(_PATHS, (own, counts.get("message", 0), counts.get("rectification", 0)), strict=True))
 
 

@@ -11,6 +11,7 @@ from sqlalchemy import text
 from chassis.domain.case_record import SCHEMA_VERSION, InternalEntry, InternalRecord
 from chassis.domain.text_placeholders import UNREADABLE
 from chassis.util.timestamps import time_view
+from services.cases.archive import proposals
 from services.cases.archive.history import load_people
 from services.cases.archive.inventory import Inventory
 from services.cases.casework.step_records import store as step_records
@@ -59,6 +60,7 @@ def collect_internal(
         entries.append(InternalEntry(kind="step-record", at=at, by=by, about=step, text=None, answers=record.answers))
         if record.answers is None:
             inventory.add_gap("key-lost", step)
+    entries += proposals.list_entries(tx, case, inventory)
     steps = tx.item(case.item, case.item_version).procedure.steps
     for file in attached:
         if file.is_of_step and steps[step := step_files.key_of(file)[1]].is_staffs:

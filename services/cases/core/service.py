@@ -17,6 +17,7 @@ from services.cases.core.handling import assignable_officers, inherited_work, st
 from services.cases.core.holdings.service import HoldingEntrypoints
 from services.cases.core.key_entrypoints import KeyEntrypoints
 from services.cases.core.parties import company_copies
+from services.cases.core.signing import waiting_level
 
 
 class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoints):
@@ -25,7 +26,10 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
 
     @on_event("staff.appointed", "staff.left", at_once=True)
     def on_staff_changed(self, session: Session, envelope: Envelope) -> None:
-        staff_departure.release_cases(self.within(session), staff_posts.take(session, envelope))
+        account = staff_posts.take(session, envelope)
+        tx = self.within(session)
+        staff_departure.release_cases(tx, account)
+        waiting_level.follow_post(tx, account)
 
     @on_due(staff_posts.GIVE_BACK)
     def on_left(self, session: Session, due: Due) -> None:

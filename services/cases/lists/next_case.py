@@ -32,7 +32,7 @@ _NEXT: Final = " UNION ALL ".join(
     "(SELECT first.* FROM unnest(CAST(:department_codes AS text[])) AS own (code), LATERAL"  # noqa: S608
     f" (SELECT number, due_on, sequence FROM cases WHERE {column} = own.code{more} AND status IN ({_OPEN})"
     f" AND {in_department(column)}"
-    " AND (due_on, number) > (:due_on, :number) AND number <> :number AND clock_from IS NOT NULL"
+    " AND (due_on, number) > (:due_on, :number) AND number <> :number AND clock_from IS NOT NULL AND NOT is_proposed"
     f" AND (assignee IS NULL OR assignee = :me) AND {is_unrelated()}"
     " AND (barred_officer IS NULL OR barred_officer <> :me) AND (step_ends_from IS NULL OR step_ends_from <= :today)"
     " AND (advisers IS NULL OR :adviser = ANY (string_to_array(advisers, ' ')))"
@@ -68,7 +68,8 @@ def get_next_work(tx: Transaction, after: str, is_first: bool = False) -> str | 
     `after` is the number of the current case. The next one follows it in the order of the deadlines, and no colleague
     works on it or has reserved it. After the last case comes the first one again. The first one is also returned if
     `after` is not one of the department's cases. With `is_first` it is always returned, because an action may have
-    moved the current case far down the list. Cases that wait for the opinion of somebody else are left out.
+    moved the current case far down the list. Cases that wait for the opinion of somebody else, for a review or for a
+    signature are left out.
     """
     return _find_with_wraparound(tx, after, is_first, _get)
 

@@ -3,6 +3,7 @@ Officers start their work from this list."""
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
@@ -20,11 +21,11 @@ from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.store import FOR_ME
 from services.cases.casework.erasure import queries as erasures
 from services.cases.casework.erasure.store import HAS_REQUEST
-from services.cases.casework.second_officer_confirmation.queries import list_waiting
 from services.cases.city.cross_region.offices import describe_offices
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
 from services.cases.core.handling import assignable_officers, staff_departure
 from services.cases.core.region_filter import area_of, in_area
+from services.cases.core.signing.open_proposals import WAS_NAMED, OpenProposal
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.applicant_identity import applicant_label
@@ -32,7 +33,7 @@ from services.cases.documents.declarations.queries import list_to_check
 from services.cases.documents.requirements.loaders import build_for_cases
 from services.cases.documents.requirements.store import RECORDS
 from services.cases.documents.results.licences import renewal_views
-from services.cases.lists import officers, received_corrections, store
+from services.cases.lists import officers, received_corrections, store, to_confirm
 from services.cases.lists.done_today import list_done
 from services.cases.lists.filters import FILED, LIMIT, SORTS, TURN, Filters
 from services.cases.lists.queries import is_date_and_number
@@ -112,6 +113,7 @@ _DONE_TODAY = (
     f"SELECT '{DONE}', count(*) FROM (SELECT DISTINCT number, at FROM case_history"  # noqa: S608 - the words are our own
     f" WHERE actor_subject = :me AND {officers.IS_DONE} LIMIT :most) AS found"
 )
+_NAMED: Final = Prepared("was_named", f"SELECT true AS was_named WHERE {WAS_NAMED}")
 
 
 @cache
@@ -134,6 +136,7 @@ def _page_extras(*, is_supervisor: bool, inherits: bool) -> CombinedQuery:
         papers=RECORDS,
         applicants=applicant_label.SOURCES,
         corrected=received_corrections.UNREAD,
+        named=_NAMED,
     )
 
 
@@ -157,16 +160,17 @@ def list_work(
     first.
     `to-erase` has the cases in which an erasure waits (`services.cases.casework.erasure`).
     `to-check` has approved cases with unchecked declarations (`services.cases.documents.declarations`), and
-    `to-confirm` those for which an officer waits for a colleague
-    (`services.cases.casework.second_officer_confirmation`). `opinions` has the cases on which the actor is asked for an
+    `to-confirm` those that wait for the actor's review or signature, or for a second officer
+    (`to_confirm`). `opinions` has the cases on which the actor is asked for an
     opinion (`services.cases.casework.consultations`). `done` is what the actor has done today (`done_today`).
     `assigned` is the account of an officer, and limits the list to their cases, or to what they have done. If `sort` is
     `filed`, open cases are listed with the newest first. Rows have an `applicant_label`, except in `opinions` and
     `done`, whose cases may be another department's.
 
     `counts` in the response has the number of cases for each filter, at most `MAX_COUNTED`; only supervisors get the
-    one for `escalated`. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for
-    anybody but officers, and `InvalidInput` for an unknown filter.
+    one for `escalated`. `proposals` counts those that wait for the actor as `reviewer` and as `signer`, if there are
+    any. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for anybody but
+    officers, and `InvalidInput` for an unknown filter.
     """
     require_officer(tx.actor)
     _require_filter(shown)
@@ -178,22 +182,43 @@ def list_work(
     if shown == TO_PREPARE:
         unannounced = Filters(handler=tx.actor.department, status=(TO_PREPARE,), today=day_of(tx.now))
         return _list_open(tx, unannounced, cursor, limit)
+    if shown == TO_CONFIRM:
+        return _list_to_confirm(tx, cursor, limit)
     if shown == TO_CHECK:
         response = list_to_check(tx, cursor, limit)
-    elif shown == TO_CONFIRM:
-        response = list_waiting(tx, cursor, limit)
     elif shown == TO_ERASE:
         response = erasures.list_waiting(tx, cursor, limit)
     elif shown == OPINIONS:
         response = consultations.list_waiting(tx, cursor, limit)
     else:
         response = list_done(tx, assigned, cursor, limit)
-    labelled = response["items"] if shown in (TO_CHECK, TO_CONFIRM, TO_ERASE) else []
-    found = _load_extras(tx, (), [row["number"] for row in labelled])
+    found = _label_rows(tx, response["items"] if shown in (TO_CHECK, TO_ERASE) else [])
+    return response | _extras_view(tx, found, _list_proposals(tx, found))
+
+
+def _list_to_confirm(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+    days_until = _make_day_counter(tx)
+
+    def view(case: Case) -> CaseRow:
+        return {**case_view(tx, case), "working_days_left": _days_left(case, days_until)}
+
+    waiting = to_confirm.list_proposals(tx)
+    response = to_confirm.list_page(tx, waiting, cursor, limit, view)
+    return response | _extras_view(tx, _label_rows(tx, response["items"]), waiting)
+
+
+def _label_rows(tx: Transaction, rows: Sequence[CaseRow]) -> Mapping[str, list[dict[str, Any]]]:
+    """Add the applicants to the rows, and return the extras that were loaded with them."""
+    found = _load_extras(tx, (), [row["number"] for row in rows])
     labels = applicant_label.list_labels(tx, found["applicants"])
-    for row in labelled:
+    for row in rows:
         row["applicant_label"] = labels.get(row["number"])
-    return response | _extras_view(tx, found)
+    return found
+
+
+def _list_proposals(tx: Transaction, found: Mapping[str, list[dict[str, Any]]]) -> list[OpenProposal]:
+    """Only people whom a rule has named need a further statement."""
+    return to_confirm.list_proposals(tx) if found["named"] else []
 
 
 def _load_extras(tx: Transaction, listed: Sequence[Case], labelled: list[str]) -> Mapping[str, list[dict[str, Any]]]:
@@ -205,12 +230,18 @@ def _load_extras(tx: Transaction, listed: Sequence[Case], labelled: list[str]) -
     return statement.execute(tx.session, values)
 
 
-def _extras_view(tx: Transaction, found: Mapping[str, list[dict[str, Any]]]) -> dict[str, Any]:
+def _extras_view(
+    tx: Transaction, found: Mapping[str, list[dict[str, Any]]], waiting: Sequence[OpenProposal]
+) -> dict[str, Any]:
     """Return what the response has besides the list."""
     counts = {row["name"]: row["count"] for row in found["counts"]}
     if not tx.actor.has_role(SUPERVISOR):
         del counts[ESCALATED]
-    return {"counts": counts, "colleagues": officers.views(found["officers"])}
+    counts[TO_CONFIRM] = min(counts[TO_CONFIRM] + len(waiting), MAX_COUNTED)
+    extras = {"counts": counts, "colleagues": officers.views(found["officers"])}
+    if waiting:
+        extras["proposals"] = dict(Counter(row.proposal.waits_for for row in waiting))
+    return extras
 
 
 def list_numbers(tx: Transaction, among: Mapping[str, Any], limit: int) -> tuple[list[str], str | None]:
@@ -250,9 +281,9 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
     checklists = build_for_cases(tx, rows[:size], found["papers"])
     licence_ends = renewal_views.list_urgent(tx, rows[:size])
     corrected = {row["number"] for row in found["corrected"]}
-    today = day_of(tx.now)
-    # many cases of a list end on the same day
-    days_until = cache(lambda region, day: count_days(tx.calendars.of(region), today, day))
+    days_until = _make_day_counter(tx)
+    waiting = _list_proposals(tx, found)
+    proposals = {case.number: proposal for proposal, case in waiting}
 
     def view(case: Case) -> CaseRow:
         row: CaseRow = {
@@ -274,10 +305,20 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
             )["helping"]
         if case.referral_reasons:
             row["referral_reasons"] = case.referral_reasons.split()
+        if case.is_proposed:
+            row["is_proposed"] = True
+        if case.number in proposals:
+            row["proposal"] = to_confirm.describe_proposal(proposals[case.number], names)
         return row
 
     listed = page(rows, size, key=lambda case: store.key_of(list_filters, case, tx.actor.hand), view=view)
-    return listed | _extras_view(tx, found)
+    return listed | _extras_view(tx, found, waiting)
+
+
+def _make_day_counter(tx: Transaction) -> Callable[[str, date], int]:
+    today = day_of(tx.now)
+    # many cases of a list end on the same day
+    return cache(lambda region, day: count_days(tx.calendars.of(region), today, day))
 
 
 def _days_left(case: Case, days_until: Callable[[str, date], int]) -> int | None:

@@ -1,5 +1,5 @@
 """The order of the worklist: first today's appointments, then what else the officer can do now, then what colleagues or
-a system of the department do, and last what waits for the applicant or for others.
+a system of the department do, and last what waits for the applicant, for a signature or for others.
 
 Each of these groups is in the order of the deadlines. A case that waits keeps its deadline, so it would otherwise be at
 the top of the list.
@@ -28,18 +28,21 @@ _FOR_ME: Final = "(assignee IS NULL OR assignee = :me)"
 # only suspended cases have an appointment. An officer has to resume the case after it, so it stays here until then.
 # `IS NOT NULL` tells PostgreSQL that there are few, so that it reads their index
 _APPOINTED: Final = f"appointment_on IS NOT NULL AND appointment_on <= :today AND {_FOR_ME}"
+# the indexes of open cases lack `is_proposed`, so this looks up the few proposals instead
+_NOT_PROPOSED: Final = "number NOT IN (SELECT number FROM proposals WHERE ended_at IS NULL)"
 CONDITIONS: Final = (
     (TODAY, _APPOINTED),
-    (MINE, f"{_GOES_ON} AND {_FOR_ME}"),
-    (COLLEAGUES, f"{_GOES_ON} AND assignee <> :me"),
+    (MINE, f"{_GOES_ON} AND {_FOR_ME} AND {_NOT_PROPOSED}"),
+    (COLLEAGUES, f"{_GOES_ON} AND assignee <> :me AND {_NOT_PROPOSED}"),
     # the indexes of open cases do not have the appointments, and there are few
     (WAITING, f"{_WAITS} AND number NOT IN (SELECT number FROM cases WHERE {_APPOINTED})"),  # noqa: S608 - our own text
-    # these are in another index than the others that wait
+    # each of these is in another index than the others that wait
     (WAITING, AWAITS_APPLICANT),
+    (WAITING, f"{_GOES_ON} AND is_proposed"),
 )
 """The groups, each with an SQL condition for its cases."""
 OF_CASE: Final = (
-    f"CASE WHEN {_APPOINTED} THEN {TODAY} WHEN {_WAITS} OR {AWAITS_APPLICANT} THEN {WAITING}"
+    f"CASE WHEN {_APPOINTED} THEN {TODAY} WHEN {_WAITS} OR {AWAITS_APPLICANT} OR is_proposed THEN {WAITING}"
     f" WHEN assignee <> :me THEN {COLLEAGUES} ELSE {MINE} END"
 )
 """The SQL expression for the group of a case."""
@@ -81,6 +84,6 @@ def group_of(case: Case, me: str, today: date) -> int:
     is_for_me = case.assignee in (None, me)
     if is_for_me and case.appointment_on and case.appointment_on <= today:
         return TODAY
-    if case.status not in RUNNING or case.awaits_applicant:
+    if case.status not in RUNNING or case.awaits_applicant or case.is_proposed:
         return WAITING
     return MINE if is_for_me else COLLEAGUES

@@ -1860,7 +1860,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0187');
+INSERT INTO alembic_version VALUES ('0188');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2480,6 +2480,8 @@ CREATE INDEX cases_passed_on ON cases USING btree (handler, due_on, number) WHER
 CREATE INDEX cases_passed_on_open ON cases USING btree (handler, due_on, number) INCLUDE (status, region, assignee, due_stage, clock_from) WHERE ((handler IS NOT NULL) AND (status = ANY (ARRAY['submitted'::text, 'accepted'::text, 'provisionally_accepted'::text, 'correction_requested'::text, 'suspended'::text])));
 
 CREATE INDEX cases_plain ON cases USING btree (number) WHERE ((form IS NOT NULL) OR (request_digest <> '\x'::bytea));
+
+CREATE INDEX cases_proposed ON cases USING btree (department, due_on, number) WHERE is_proposed;
 
 CREATE INDEX cases_tentative ON cases USING btree (number) WHERE is_due_tentative;
 

@@ -198,6 +198,8 @@ short-subjects:
   work.proposal-returned: Proposal sent back
   work.proposal-void: Proposal is void
   work.confirmation-wanted: Request to confirm
+  work.proposal-returned-department: Proposal sent back
+  work.proposal-void-department: Proposal is void
   work.signer-lacking: Nobody can sign
   work.opinion-wanted: Opinion wanted
   work.opinion-wanted-department: Opinion wanted
@@ -522,6 +524,20 @@ events:
       A colleague wants to take back the decision on case {{ number }} ("{{ item }}"). That needs a signer.
 
       Open the case to read why, then confirm or decline. If there are several signers, one of you is enough.
+
+  work.proposal-returned-department:
+    subject: "A proposal was sent back: {{ item }} ({{ number }})"
+    body: |
+      The proposed decision on case {{ number }} ("{{ item }}") was sent back.
+
+      Nobody has this case. Please claim it, and propose again. The clock keeps running.
+
+  work.proposal-void-department:
+    subject: "A proposal is void: {{ item }} ({{ number }})"
+    body: |
+      The proposed decision on case {{ number }} ("{{ item }}") can no longer be signed, because something has changed.
+
+      Nobody has this case. Please claim it, and propose again. The clock keeps running.
 
   work.signer-lacking:
     subject: "Nobody can review or sign: {{ item }} ({{ number }})"

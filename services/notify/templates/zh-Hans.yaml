@@ -374,6 +374,20 @@ events:
 
       请在办件页面查看理由，再决定是否同意。有多名签发人的，一人确认即可。
 
+  work.proposal-returned-department:
+    subject: "拟办决定被退回，待认领：{{ item }}（{{ number }}）"
+    body: |
+      “{{ item }}”的办件 {{ number }} 的拟办决定已被退回。
+
+      该办件目前没有承办人，请认领后重新提交。办理时限照常计算。
+
+  work.proposal-void-department:
+    subject: "拟办决定已失效，待认领：{{ item }}（{{ number }}）"
+    body: |
+      “{{ item }}”的办件 {{ number }} 情况有变，拟办决定已无法签发。
+
+      该办件目前没有承办人，请认领后重新提交。办理时限照常计算。
+
   work.signer-lacking:
     subject: "无人可以审核或签发：{{ item }}（{{ number }}）"
     body: |

@@ -374,6 +374,20 @@ events:
 
       請在辦件頁面查看理由，再決定是否同意。有多名簽發人的，一人確認即可。
 
+  work.proposal-returned-department:
+    subject: "擬辦決定被退回，待認領：{{ item }}（{{ number }}）"
+    body: |
+      「{{ item }}」的辦件 {{ number }} 的擬辦決定已被退回。
+
+      該辦件目前沒有承辦人，請認領後重新提交。辦理時限照常計算。
+
+  work.proposal-void-department:
+    subject: "擬辦決定已失效，待認領：{{ item }}（{{ number }}）"
+    body: |
+      「{{ item }}」的辦件 {{ number }} 情況有變，擬辦決定已無法簽發。
+
+      該辦件目前沒有承辦人，請認領後重新提交。辦理時限照常計算。
+
   work.signer-lacking:
     subject: "無人可以審核或簽發：{{ item }}（{{ number }}）"
     body: |

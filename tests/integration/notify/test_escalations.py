@@ -19,6 +19,12 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import (
     CaseEscalated,
     MessageEscalated,
+    ProposalReturned,
+    ProposalUrgent,
+    ProposalVoid,
+    ReviewWanted,
+    SignatureWanted,
+    SignerLacking,
     StaffAdded,
     WebhookFailed,
     WorkCopiesRemain,
@@ -517,6 +523,26 @@ def test_a_failed_webhook_is_reported_to_supervisors_or_else_to_officers(notify_
     first, *others = (received_by(people[role][0]) for role in roles)
     assert first == ([("work.webhook-failed", "Your department's system lacks events: permits")], 1)
     assert all(received == ([], 0) for received in others)
+
+
+@pytest.mark.parametrize("roles", [("supervisor", "officer"), ("officer",)])
+def test_a_lacking_signer_is_reported_to_supervisors_or_else_to_officers(notify_database, received_by, roles):
+    people = {role: [str(uuid.uuid4())] for role in roles}
+    event = SignerLacking(str(uuid.uuid4()), "511602-1", "residence-permit", "parks", "511602")
+    with notify_database.transaction() as session:
+        commands.save_for_supervisors(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
+    notify_due(notify_database, lambda role, *_: people.get(role, []))
+    first, *others = (received_by(people[role][0])[0] for role in roles)
+    assert [kind for kind, _ in first] == ["work.signer-lacking"]
+    assert not any(others)
+
+
+@pytest.mark.parametrize("event", [ReviewWanted, SignatureWanted, ProposalUrgent, ProposalReturned, ProposalVoid])
+def test_a_notice_about_a_proposal_is_mailed_without_waiting_for_the_digest(notify_database, received_by, event):
+    account = str(uuid.uuid4())
+    late(notify_database, event, account)
+    messages, mails = received_by(account)
+    assert ([kind for kind, _ in messages], mails) == ([event.type], 1)
 
 
 @pytest.mark.parametrize("roles", [("supervisor", "officer"), ("officer",)])

@@ -52,6 +52,7 @@ GIVEN = (
     *("work.appointment-off", "work.appointment-off-department"),
     *("work.call-wanted", "work.call-wanted-department", "work.renewal-due", "work.renewal-due-department"),
     *("work.payment-unconfirmed", "work.proposal-returned", "work.proposal-void", "work.confirmation-wanted"),
+    *("work.proposal-returned-department", "work.proposal-void-department"),
 )
 NO_LONGER_ASKED = ("work.opinion-ended", "work.opinion-ended-department")
 OF_MESSAGES = tuple(event for event in KINDS if event.startswith("message."))

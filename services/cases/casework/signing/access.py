@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from services.cases.core.signing.people import list_able
 from services.cases.core.signing.proposal_domain import Proposal
-from services.cases.core.signing.requirement import find_requirement
+from services.cases.core.signing.waiting_level import list_named
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
@@ -18,16 +17,7 @@ def is_eligible(tx: Transaction, case: Case, proposal: Proposal) -> bool:
     """Return whether the actor may pass or sign it, whichever it waits for, or send it back."""
     if not (is_officer_in_person(tx, case) and roles.is_competent(tx.actor, case)):
         return False
-    return tx.actor.subject in _list_named(tx, case, proposal)
-
-
-def list_eligible(tx: Transaction, case: Case, proposal: Proposal) -> list[str]:
-    return list_able(tx, case, _list_named(tx, case, proposal))
-
-
-def _list_named(tx: Transaction, case: Case, proposal: Proposal) -> list[str]:
-    requirement = find_requirement(tx, case)
-    return proposal.list_eligible(requirement.reviewers, requirement.signers)
+    return tx.actor.subject in list_named(tx, case, proposal)
 
 
 def may_withdraw(tx: Transaction, case: Case, proposal: Proposal) -> bool:

@@ -14,7 +14,7 @@ from services.cases.casework.signing import access, runs
 from services.cases.casework.signing.gate import ProposalOutdated
 from services.cases.core.handling import assignable_officers
 from services.cases.core.locking_and_history import lock_for_actor
-from services.cases.core.signing import notifications, proposal_store, voiding
+from services.cases.core.signing import notifications, proposal_store, voiding, waiting_level
 from services.cases.core.signing.proposal_domain import REVIEWER, SIGNER, Proposal
 from services.cases.core.transaction import Transaction
 from services.cases.rules import validation
@@ -44,7 +44,7 @@ def pass_proposal(
         return _report_void(number, outdated.cause)
     proposal = proposal.pass_on(tx.actor.hand, tx.now, opinion)
     proposal_store.save(tx.session, tx.ciphers.proposals, proposal)
-    ask_next(tx, case, proposal)
+    waiting_level.ask_next(tx, case, proposal)
     return passed
 
 
@@ -89,15 +89,7 @@ def return_proposal(tx: Transaction, number: str, proposal_id: str, note: str | 
     if reason is None:
         raise InvalidInput([validation.field_error("/note", "required", True)])
     proposal_store.save(tx.session, tx.ciphers.proposals, proposal.end("returned", tx.actor.hand, tx.now, reason))
-    notifications.notify_return(tx, case, case.officer or proposal.proposed_by)
-
-
-def ask_next(tx: Transaction, case: Case, proposal: Proposal) -> None:
-    eligible = access.list_eligible(tx, case, proposal)
-    if proposal.waits_for == REVIEWER:
-        notifications.ask_to_review(tx, case, eligible)
-    else:
-        notifications.ask_to_sign(tx, case, eligible)
+    notifications.notify_return(tx, case)
 
 
 def lock_as_officer(tx: Transaction, number: str, action: str, name: str | None = None) -> Case:

@@ -7,7 +7,7 @@ from onehall.contracts.errors import NotPermitted
 from services.cases.casework.signing import access
 from services.cases.casework.signing.views import ProposalPresenter
 from services.cases.core import access_log
-from services.cases.core.signing import proposal_store
+from services.cases.core.signing import proposal_store, waiting_level
 from services.cases.core.signing.proposal_domain import Proposal
 from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.transaction import Transaction
@@ -25,7 +25,7 @@ def describe_signing(tx: Transaction, case: Case) -> SigningView | None:
         return None
     proposals = proposal_store.list_of_case(tx, case.number)
     waiting = next((proposal for proposal in proposals if proposal.outcome is None), None)
-    eligible = access.list_eligible(tx, case, waiting) if waiting else []
+    eligible = waiting_level.list_eligible(tx, case, waiting) if waiting else []
     presenter = ProposalPresenter(tx, proposals, eligible)
     return SigningView(
         is_required=requirement.needs_signature,

@@ -14,7 +14,17 @@ from sqlalchemy import text
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from services.cases.core.grounds.domain import Check, DocumentProof, Ground, Grounds, ListRow, Outcome, Signature, SigningRole, Source
+from services.cases.core.grounds.domain import (
+    Check,
+    DocumentProof,
+    Ground,
+    Grounds,
+    ListRow,
+    Outcome,
+    Signature,
+    SigningRole,
+    Source,
+)
 
 _SAVE: Final = Prepared(
     "save_grounds", "INSERT INTO decision_grounds (result, content) VALUES (CAST(:result AS uuid), :content)"

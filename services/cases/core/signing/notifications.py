@@ -32,14 +32,15 @@ def warn_of_deadline(tx: Transaction, case: Case, eligible: Collection[str]) -> 
     _notify_level(tx, ProposalUrgent, case, eligible)
 
 
-def notify_return(tx: Transaction, case: Case, officer: str) -> None:
-    _add(tx, ProposalReturned, case, officer)
+def notify_return(tx: Transaction, case: Case) -> None:
+    """Notify whoever has the case now. If nobody has, notify the department."""
+    _add(tx, ProposalReturned, case, case.officer or "-")
 
 
-def notify_void(tx: Transaction, case: Case, officer: str) -> None:
+def notify_void(tx: Transaction, case: Case) -> None:
     """An officer who voids their own proposal sees that on the case's page."""
-    if officer != tx.actor.hand:
-        _add(tx, ProposalVoid, case, officer)
+    if case.officer != tx.actor.hand and not case.is_with_system:
+        _add(tx, ProposalVoid, case, case.officer or "-")
 
 
 def ask_to_confirm(tx: Transaction, case: Case, signers: Collection[str]) -> None:

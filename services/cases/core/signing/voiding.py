@@ -24,8 +24,8 @@ def void(tx: Transaction, case: Case, cause: Cause) -> None:
         return
     ended = replace(proposal.end("void", tx.actor.hand, tx.now), cause=cause)
     proposal_store.save(tx.session, tx.ciphers.proposals, ended)
-    if case.status in states.OPEN and case.officer:
-        notifications.notify_void(tx, case, case.officer)
+    if case.status in states.OPEN:
+        notifications.notify_void(tx, case)
 
 
 def follow_erasure(tx: Transaction, case: Case) -> None:

@@ -18,6 +18,7 @@ from services.cases.catalogue.result_fields import find_granted_days
 from services.cases.core.grounds import store as grounds_store
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.renewal_period import find_renewal_period
+from services.cases.core.signing.signatures import add_signatures
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
 from services.cases.documents.results import (
@@ -87,6 +88,7 @@ def save(tx: Transaction, change: Change, draft: Draft, grounds: Grounds) -> Res
         ),
     )
     result = _insert(tx, draft)
+    grounds = add_signatures(tx, change, grounds)
     grounds_store.save(tx.session, tx.ciphers.results, result.id, find_grounds(tx, draft, grounds))
     if is_granted:
         numbering.index_numbers(tx, item, result, draft.own)

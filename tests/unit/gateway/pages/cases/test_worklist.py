@@ -97,3 +97,35 @@ def test_only_a_case_that_has_come_back_is_peach() -> None:
     assert re.findall(r"govuk-tag--(\w+)", page) == ["orange", "orange", "grey", "grey", "teal"]
     assert page.count("oh-work__row--back") == 2
     assert page.count("Correction received") == 1
+
+
+TO_SIGN = {"action": "approve", "waits_for": "signer", "proposed_by": "<Dan>"}
+
+
+def test_a_signer_is_led_from_the_first_page_to_each_proposal() -> None:
+    counts = {"mine": 1, "to-confirm": 2}
+    rpc, gateway = with_worklist([], counts=counts, proposals={"signer": 2})
+    home = gateway.get("/work", headers=ENGLISH).text
+    assert 'href="/work?shown=to-confirm">Waiting for your review or signature: 2</a>' in home
+    late = CASE | {"proposal": TO_SIGN, "working_days_left": -2, "due": CASE["due"] | {"state": "overdue"}}
+    rpc.answers["cases.list_work"] |= {"items": [late]}
+    page = gateway.get("/work?shown=to-confirm", headers=ENGLISH).text
+    assert 'href="/cases/OH-1/proposal"' in page
+    assert "Approval proposed · &lt;Dan&gt;" in page
+    assert '<strong class="oh-work__late">2 working days' in page
+    assert 'href="/work/signing"' in page
+
+
+def test_a_reviewer_is_not_offered_to_sign_several() -> None:
+    row = CASE | {"proposal": TO_SIGN | {"waits_for": "reviewer"}}
+    _, gateway = with_worklist([row], counts={"to-confirm": 2}, proposals={"reviewer": 2})
+    page = gateway.get("/work?shown=to-confirm", headers=ENGLISH).text
+    assert "To review" in page
+    assert "/work/signing" not in page
+
+
+def test_an_officer_sees_which_case_awaits_a_signature() -> None:
+    _, gateway = with_worklist([CASE | {"is_proposed": True}])
+    page = gateway.get("/work", headers=ENGLISH).text
+    assert "Awaiting signature" in page
+    assert "shown=to-confirm" not in page
