@@ -56,7 +56,7 @@ class Office:
                 continue
             if (item.is_online or item.code in singled_out) and regions.nearest(candidates, item.region) == self.region:
                 items.append(item)
-        return items
+        return sorted(items, key=lambda item: (item.region, item.name["zh-Hans"], item.code))
 
     @cached_property
     def works(self) -> list[Work]:
