@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from services.cases.casework.signing.access import list_eligible
 from services.cases.core import locking_and_history
-from services.cases.core.signing import notifications, proposal_store, voiding
-from services.cases.core.signing.proposal_domain import REVIEWER
+from services.cases.core.signing import proposal_store, voiding
 from services.cases.core.signing.requirement import find_requirement
+from services.cases.core.signing.waiting_level import ask, list_eligible
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
@@ -26,5 +25,4 @@ def follow_rule(tx: Transaction, before: Case) -> None:
     eligible = set(list_eligible(tx, case, proposal))
     is_nobody_left = bool(asked) and not eligible
     if eligible - asked or is_nobody_left:
-        ask = notifications.ask_to_review if proposal.waits_for == REVIEWER else notifications.ask_to_sign
-        ask(tx, case, eligible - asked)
+        ask(tx, case, proposal, eligible - asked)

@@ -56,7 +56,7 @@ def test_signers_find_no_case_of_their_own_or_of_another_region(office):
     propose(office, own)
     assert waiting_for(office, office.signer) == []
     assert waiting_for(office, office.deputy) == [own]
-    assert waiting_for(office, replace(office.deputy, hall="far", region="990101")) == []
+    assert waiting_for(office, replace(office.deputy, region="990101")) == []
 
 
 @pytest.mark.parametrize("size", [1, 2, 3])
