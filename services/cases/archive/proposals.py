@@ -14,8 +14,8 @@ from chassis.domain.text_placeholders import ERASED, UNREADABLE
 from chassis.util.timestamps import time_view
 from services.cases.archive.history import load_people
 from services.cases.archive.inventory import Inventory
+from services.cases.core.proposal import Decision, Proposal
 from services.cases.core.signing import proposal_store
-from services.cases.core.signing.proposal_domain import Decision, Proposal
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 

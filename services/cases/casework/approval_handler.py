@@ -9,12 +9,11 @@ from chassis.domain.case_outcome import CaseOutcome
 from chassis.domain.withholding import is_reply
 from onehall.contracts.collection import ANSWER
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
-from services.cases.casework import earlier_payments
+from services.cases.casework import earlier_payments, signature_gate
 from services.cases.casework.approval_warnings import require_confirmed
 from services.cases.casework.base_handler import Handler
 from services.cases.casework.erasure.approval import require_nothing_erased
 from services.cases.casework.result_entries import store as result_entries
-from services.cases.casework.signing import gate
 from services.cases.core.joint_parts.domain import lost_basis
 from services.cases.core.joint_parts.store import load_parts
 from services.cases.core.remedies import add_remedy
@@ -40,7 +39,7 @@ class Approve(Handler):
         return case.joint is None or not lost_basis(load_parts(tx.session, case.joint), case.number)
 
     def require_possible(self, change: Change) -> None:
-        gate.require_signature(self.tx, self.case, self.rule.name)
+        signature_gate.require_signature(self.tx, self.case, self.rule.name)
         if not self.is_offered(self.tx, self.case):
             raise ActionNotAllowed(self.rule.name, self.case.status)
         if self.item.procedure.step(self.case.step, self.case.status).in_person:
@@ -85,7 +84,7 @@ class Approve(Handler):
         return self.note
 
     def follow(self, change: Change) -> None:
-        self._result = gate.issue(self.tx, change, self._draft, self._grounds, self._warnings)
+        self._result = signature_gate.issue(self.tx, change, self._draft, self._grounds, self._warnings)
         if self.details.is_dry_run:
             # The last question is raised while the result is saved. The error rolls everything back.
             raise InvalidInput([Fault(pointer="/dry_run", rule="dryRun", value=True)])

@@ -85,6 +85,12 @@ def is_unrelated(case: str = "cases", me: str = ":me", represents: str = _REPRES
     return f"({case}.applicant <> {me} AND NOT {has_conflict(case, me, represents)})"
 
 
+IS_IMPARTIAL: Final = f"""NOT EXISTS (
+    SELECT FROM cases AS own WHERE own.number = :number
+        AND NOT {is_unrelated("own", "case_staff.subject", "string_to_array(case_staff.represents, ' ')")}
+)"""
+"""The SQL condition that the case `:number` does not count as the own case of a row of `case_staff`."""
+
 WITH_CONFLICTS: Final = f"""
     WITH conflicts AS MATERIALIZED (
         SELECT number FROM cases WHERE {has_conflict(represents="CAST(NULL AS text[])")}

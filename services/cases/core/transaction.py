@@ -22,7 +22,7 @@ from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGIO
 from services.cases.core.clerk_reach import with_lookups
 from services.cases.core.encryption import Ciphers
 from services.cases.core.grounds.domain import Grounds
-from services.cases.core.signing.proposal_domain import ProposalRun
+from services.cases.core.proposal import ProposalRun
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import RULES, Rules
 

@@ -12,9 +12,9 @@ from chassis.util.pagination import decode, encode, require_limit
 from services.cases.casework.second_officer_confirmation import queries as second_officer
 from services.cases.casework.signing import access
 from services.cases.core.handling import assignable_officers
+from services.cases.core.proposal import Proposal
 from services.cases.core.signing import open_proposals
 from services.cases.core.signing.open_proposals import OpenProposal
-from services.cases.core.signing.proposal_domain import Proposal
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.core.signing.proposal_domain import Proposal
+from services.cases.core.proposal import Proposal
 from services.cases.core.signing.waiting_level import list_named
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles

@@ -10,12 +10,12 @@ from typing import Final
 
 from chassis.domain.responses.proposals import Cause, ProposalOutcome, Stage
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from services.cases.casework.signature_gate import ProposalOutdated
 from services.cases.casework.signing import access, runs
-from services.cases.casework.signing.gate import ProposalOutdated
 from services.cases.core.handling import assignable_officers
 from services.cases.core.locking_and_history import lock_for_actor
+from services.cases.core.proposal import REVIEWER, SIGNER, Proposal
 from services.cases.core.signing import notifications, proposal_store, voiding, waiting_level
-from services.cases.core.signing.proposal_domain import REVIEWER, SIGNER, Proposal
 from services.cases.core.transaction import Transaction
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles

@@ -11,15 +11,15 @@ from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotP
 from onehall.contracts.events import CaseAccepted, CaseProvisionallyAccepted
 from services.cases.casework.case_actions import act_on_case
 from services.cases.casework.one_step_decision import accept_for_decision, select_decision_details
+from services.cases.casework.signature_gate import needs_signature
 from services.cases.casework.signing import access, runs
 from services.cases.casework.signing.commands import lock_as_officer
-from services.cases.casework.signing.gate import needs_signature
 from services.cases.core import store
 from services.cases.core.handling import deadline_timers, idempotency
 from services.cases.core.handling.staff_version_conflicts import reporting_changes
 from services.cases.core.locking_and_history import require_case
+from services.cases.core.proposal import REVIEWER, SIGNER, Content, Proposal, ProposalRun, Request
 from services.cases.core.signing import proposal_store
-from services.cases.core.signing.proposal_domain import REVIEWER, SIGNER, Content, Proposal, ProposalRun, Request
 from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.signing.waiting_level import ask_next
 from services.cases.core.transaction import Transaction

@@ -7,8 +7,8 @@ from onehall.contracts.errors import NotPermitted
 from services.cases.casework.signing import access
 from services.cases.casework.signing.views import ProposalPresenter
 from services.cases.core import access_log
+from services.cases.core.proposal import Proposal
 from services.cases.core.signing import proposal_store, waiting_level
-from services.cases.core.signing.proposal_domain import Proposal
 from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view

@@ -10,10 +10,9 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.approval_warnings import PRINT_REASON
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from services.cases.casework.case_actions import act_on_case
-from services.cases.casework.signing.gate import ProposalOutdated, Rehearsed
+from services.cases.casework.signature_gate import ProposalOutdated, Rehearsed
 from services.cases.core import store
-from services.cases.core.signing import proposal_store
-from services.cases.core.signing.proposal_domain import (
+from services.cases.core.proposal import (
     HARMLESS_ENTRIES,
     Content,
     Decision,
@@ -21,6 +20,7 @@ from services.cases.core.signing.proposal_domain import (
     ProposalRun,
     Request,
 )
+from services.cases.core.signing import proposal_store
 from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case

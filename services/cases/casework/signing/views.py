@@ -12,7 +12,7 @@ from onehall.contracts.approval_warnings import CANCELLED_BEFORE, EARLIER_CASE, 
 from services.cases.casework.signing import access
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers
-from services.cases.core.signing.proposal_domain import REVIEWER, SIGNER, Content, Proposal
+from services.cases.core.proposal import REVIEWER, SIGNER, Content, Proposal
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import roles

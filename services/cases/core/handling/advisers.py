@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
-from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN, IN_TOWNSHIP, IS_IMPARTIAL
+from services.cases.core.authorization_sql import IS_IMPARTIAL
+from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN, IN_TOWNSHIP
 from services.cases.core.handling.staff_names import in_order
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case

@@ -22,7 +22,7 @@ from chassis.util.timestamps import time_view
 from onehall.contracts.actors import SYSTEM_SUBJECT, Actor
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.regions import area_of
-from services.cases.core.authorization_sql import is_unrelated
+from services.cases.core.authorization_sql import IS_IMPARTIAL
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles
@@ -71,11 +71,6 @@ _CALL = with_next(
     """
     )
 )
-IS_IMPARTIAL: Final = f"""NOT EXISTS (
-    SELECT FROM cases AS own WHERE own.number = :number
-        AND NOT {is_unrelated("own", "case_staff.subject", "string_to_array(case_staff.represents, ' ')")}
-)"""
-"""The SQL condition that the case `:number` does not count as the own case of a row of `case_staff`."""
 IN_TOWNSHIP: Final = "(township IS NULL OR township = coalesce(township_of_case(:number), township))"
 # `staff_posts` is checked, too, because somebody who has left may have a recent `seen_at`: their token was still valid
 _ASSIGNABLE = f"""

@@ -10,7 +10,7 @@ from sqlalchemy import Row, text
 
 from chassis.domain.department_filter import department_values, in_department
 from services.cases.core.case_columns import select_case
-from services.cases.core.signing.proposal_domain import Proposal
+from services.cases.core.proposal import Proposal
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 

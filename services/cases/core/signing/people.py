@@ -10,7 +10,7 @@ from sqlalchemy import text
 
 from chassis.domain.staff_posts import Post
 from onehall.contracts.actors import Actor
-from services.cases.core.handling.assignable_officers import IS_IMPARTIAL
+from services.cases.core.authorization_sql import IS_IMPARTIAL
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case

@@ -17,7 +17,7 @@ from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.domain.department_filter import department_values, in_department
 from services.cases.core.case_columns import select_case
-from services.cases.core.signing.proposal_domain import SIGNER, Content, Decision, Proposal, Request, Term
+from services.cases.core.proposal import SIGNER, Content, Decision, Proposal, Request, Term
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from chassis.domain.responses.proposals import Cause
+from services.cases.core.proposal import HARMLESS_ENTRIES
 from services.cases.core.signing import notifications, proposal_store
-from services.cases.core.signing.proposal_domain import HARMLESS_ENTRIES
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case, Change

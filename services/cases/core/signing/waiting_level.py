@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from services.cases.core.proposal import REVIEWER, Proposal
 from services.cases.core.signing import notifications, open_proposals, proposal_store
 from services.cases.core.signing.people import list_able
-from services.cases.core.signing.proposal_domain import REVIEWER, Proposal
 from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case

@@ -18,6 +18,7 @@ from services.cases import encrypted_columns as cases_columns
 from services.cases.casework.result_entries import store as result_entries
 from services.cases.casework.step_records import store as step_records
 from services.cases.core import encryption
+from services.cases.core import proposal as proposals
 from services.cases.core.for_whom import store as for_whom
 from services.cases.core.for_whom.domain import ForWhom, Relation
 from services.cases.core.form_versions import store as form_versions
@@ -26,7 +27,6 @@ from services.cases.core.grounds import store as grounds
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.offers import list_store
 from services.cases.core.offers.domain import OfferList
-from services.cases.core.signing import proposal_domain as proposals
 from services.cases.core.signing import proposal_store
 from services.cases.core.texts import store as text_store
 from services.cases.documents.attachments import store as attachments

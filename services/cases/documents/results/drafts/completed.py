@@ -15,7 +15,7 @@ from typing import Any, Final
 from chassis.domain.responses.proposals import ProposedFile
 from services.cases.catalogue.result_fields import NUMBER, label_of
 from services.cases.core.grounds.domain import Grounds
-from services.cases.core.signing.proposal_domain import Decision, Term
+from services.cases.core.proposal import Decision, Term
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from chassis.domain.responses.proposals import Cause
 from onehall.contracts.errors import SIGNATURE, NotPermitted
 from services.cases.core.grounds.domain import Grounds
-from services.cases.core.signing.proposal_domain import Decision
+from services.cases.core.proposal import Decision
 from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import issuance
