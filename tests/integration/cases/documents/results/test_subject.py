@@ -7,6 +7,8 @@ import pytest
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.links.model import Links, ResultLink
+from tests.support.cases.additions import Department
+from tests.support.cases.linking import guide
 from tests.support.cases.result_drafts import Office, service, translate
 from tests.support.gateway.item_editing import PageForm
 
@@ -122,3 +124,12 @@ def test_a_renewal_inherits_the_subject_and_cannot_lose_it_unnoticed(office):
     assert NEEDED in office.press(renewal, checked | {"granted.licence_particulars": ""}).text
     assert office.press(renewal, checked | {"granted.licence_particulars": SITE}).status_code == 303
     assert SITE in office.rows(renewal).values()
+
+
+def test_only_the_applicant_also_holds_for_cases_that_were_filed_before(cases_database):
+    department = Department(cases_database, [guide("kiln", "砖窑生产许可")]).given(supplies=())
+    number = department.apply_for("kiln", department.become_citizen() | {"application_subject": SITE})
+    with pytest.raises(InvalidInput, match="no-subject"):
+        department.approve(number, confirmed=["unverified"])
+    department.confirm("kiln", is_about_applicant_only="1")
+    department.approve(number, confirmed=["unverified"])
