@@ -117,6 +117,8 @@ def test_the_officer_can_approve_the_waiting_cases(people: People) -> None:
         path = f"/api/v1/cases/{case['number']}"
         draft = officer.get(f"{path}/result/draft").raise_for_status().json()
         result = {"digest": draft["digest"], **ENTRIES.get(case["item"], {})}
+        if "subject" in draft:
+            result["granted_line"] = draft["item_name"]["zh-Hans"]
         confirmed = ["other-person"] if case["item"] == ORPHAN else []
         response = people.send_action("officer", case["number"], "approve", result=result, confirmed=confirmed)
         assert response.is_success, (case["item"], response.text)

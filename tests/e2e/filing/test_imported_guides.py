@@ -108,7 +108,7 @@ def test_officer_corrects_a_wrong_file_and_keeps_the_note(people, base):
     url, note = f"/cases/{number}/actions", {"note": "Keep the loft clean."}
     draft = people.sign_in("officer").get(f"/api/v1/cases/{number}/result/draft").raise_for_status().json()
     shown = {"_version": "1", "_result": draft["digest"], "_notes": " ".join(draft["notes"])}
-    approval = note | shown | {"action": "accept_and_approve"}
+    approval = note | shown | {"result.granted_line": "幸福路5号楼顶", "action": "accept_and_approve"}
     with browsing(base, "officer") as officer:
         refused = officer.post(url, data=approval, files={"result_file": ("empty.pdf", b"")})
         assert refused.status_code == 422
@@ -127,7 +127,7 @@ def test_officer_corrects_a_wrong_file_and_keeps_the_note(people, base):
         assert app.get(f"/app/cases/{number}/result/file").content == LICENCE
 
 
-def test_on_a_phone_and_approved_with_one_press(browser, base):
+def test_on_a_phone_and_approved_in_the_applicants_words(browser, base):
     with visiting(browser, base, "zh-Hans") as phone, visiting(browser, base, "zh-Hans") as officer:
         phone.set_viewport_size(PHONE)
         open_signed_in(phone, f"/items/{ITEM}/apply", "citizen2")
@@ -146,6 +146,8 @@ def test_on_a_phone_and_approved_with_one_press(browser, base):
         officer.locator("#result-file").set_input_files(
             {"name": "许可证.pdf", "mimeType": "application/pdf", "buffer": LICENCE}
         )
+        officer.get_by_role("button", name=words_of(officer)("result-draft.use-words")).click()
+        expect(officer.locator("[name='result.granted_line']")).to_have_value(SUBJECT["application_subject"])
         read_draft(officer)
         follow(officer.locator("button[value=accept_and_approve]"))
 
