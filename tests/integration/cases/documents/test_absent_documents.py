@@ -132,7 +132,8 @@ def test_decided_cases_are_counted_once_for_the_public_and_the_editor(city):
     for action in ("approve", "approve", "approve", "refuse"):
         number, document = city.file_without("shop", COMPANY)
         city.call("act_on_case", number, "accept", actor=OFFICER, details={"seen": ["licence"] * (action == "refuse")})
-        decided = city.call("act_on_case", number, action, actor=OFFICER, note="已核实", versions="*")
+        details = {"confirmed": ["no-subject"]} if action == "approve" else None
+        decided = city.call("act_on_case", number, action, actor=OFFICER, note="已核实", details=details, versions="*")
     city.file_without("shop", COMPANY)
 
     figures = city.count_documents()

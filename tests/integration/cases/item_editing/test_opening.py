@@ -121,8 +121,8 @@ def test_after_closing_cases_go_on_and_drafts_wait(parks):
     with pytest.raises(ItemNotOnline):
         parks.call("submit_application", code, form, **citizen, acr=2)
     assert parks.call("get_draft", draft, **citizen)["draft"]["is_withdrawn"]
-    for action in ("accept", "approve"):
-        parks.call("act_on_case", number, action, versions="*")
+    parks.call("act_on_case", number, "accept", versions="*")
+    parks.call("act_on_case", number, "approve", details={"confirmed": ["no-subject"]}, versions="*")
     assert parks.call("get_result", number, **citizen)["status"] == "valid"
     set_online(True)
     found = parks.call("get_draft", draft, **citizen)["draft"]
@@ -158,10 +158,8 @@ def test_a_service_is_only_as_online_as_its_guide(parks):
     assert "finish_step" not in parks.call("get_case_file", number, **citizen)["actions"]
     assert "approve" not in parks.call("get_case_file", number)["actions"]
     parks.call("act_on_case", number, "finish_step", None, None, None, "*")
-    assert (
-        parks.call("act_on_case", number, "approve", None, None, {"confirmed": []}, versions="*")["decision"]
-        == "approved"
-    )
+    decided = parks.call("act_on_case", number, "approve", None, None, {"confirmed": ["no-subject"]}, versions="*")
+    assert decided["decision"] == "approved"
     with pytest.raises(InvalidInput, match="visitRecorded"):
         parks.call("act_on_case", file("tree"), "accept_and_approve", versions="*")
 

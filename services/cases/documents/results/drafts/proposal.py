@@ -57,7 +57,9 @@ def _ask_line(tx: Transaction, draft: Draft) -> Asking:
         return "no"
     if subject.is_required(tx, draft):
         return "open"
-    is_bare = basis.item.is_generated and not (granted or basis.may_pay or basis.approval.licence)
+    # an award counts as a payment, but most are a title without a sum
+    is_paid = basis.may_pay and basis.item.kind != "award"
+    is_bare = basis.item.is_generated and not (granted or is_paid or basis.approval.licence)
     return "open" if is_bare or basis.describes_change else "folded"
 
 

@@ -32,6 +32,7 @@ def with_words(item, question):
 ITEMS = [
     imported("plain"),
     imported("pension", kind="benefit"),
+    imported("award", kind="award"),
     imported("nurse", "issues"),
     imported("nurse-renewal", "renews"),
     imported("nurse-end", "ends"),
@@ -114,6 +115,11 @@ def test_payments_cancellations_and_written_services_need_no_subject(office, ite
     number = office.apply(item)
     assert "subject" not in office.draft(number)
     assert "result.no_subject" not in office.open(number).text
+
+
+def test_an_award_offers_its_line_because_it_may_state_no_sum(office):
+    assert office.draft(office.apply("award"))["asks"]["granted_line"] == "open"
+    assert office.draft(office.apply("pension"))["asks"]["granted_line"] == "folded"
 
 
 def test_a_renewal_inherits_the_subject_and_cannot_lose_it_unnoticed(office):
