@@ -68,6 +68,6 @@ def _find_staff() -> dict[str, Actor]:
     with identity_call().transaction() as tx:
         for account in demo.ACCOUNTS:
             if account.username and account.department == demo.SIGNING_DEPARTMENT:
-                subject = find(tx.session, tx.keys.vault, account.username)
+                subject = find(tx.session, lambda: tx.keys.vault, account.username)
                 staff[account.username] = Actor(subject, "web", roles=account.roles, department=account.department)
     return staff
