@@ -87,7 +87,7 @@ KEY_PREFIXES = (
     "opening.office-lacks-",
     *("paper.", "paper-for-staff.", "counter-paper.", "work.paper-"),
     *("for-whom.account.", "for-whom.choice.", "for-whom.relation.", "for-whom.title.", "item-relation."),
-    "blank-unreadable.", "once-per.",
+    "blank-unreadable.", "once-per.", "held-by.",
     *("automatic.reason.", "automatic.state.", "automatic.effect."),
     *(f"grounds.{family}." for family in ("check", "outcome", "proof", "source", "warning")),
     *(f"archive.{family}-" for family in ("check", "gap", "identity", "kind", "origin", "role", "route")), "retention.",
