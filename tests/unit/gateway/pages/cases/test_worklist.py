@@ -106,7 +106,7 @@ def test_a_signer_is_led_from_the_first_page_to_each_proposal() -> None:
     counts = {"mine": 1, "to-confirm": 2}
     rpc, gateway = with_worklist([], counts=counts, proposals={"signer": 2})
     home = gateway.get("/work", headers=ENGLISH).text
-    assert 'href="/work?shown=to-confirm">Waiting for your review or signature: 2</a>' in home
+    assert 'href="/work?shown=to-confirm">To review or sign: 2</a>' in home
     late = CASE | {"proposal": TO_SIGN, "working_days_left": -2, "due": CASE["due"] | {"state": "overdue"}}
     rpc.answers["cases.list_work"] |= {"items": [late]}
     page = gateway.get("/work?shown=to-confirm", headers=ENGLISH).text
