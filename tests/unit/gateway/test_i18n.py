@@ -13,8 +13,10 @@ import pytest
 import yaml
 
 from chassis.diagnostics.findings import State
+from chassis.domain.case_record import InternalKind
 from chassis.domain.responses import erasures
 from chassis.domain.responses.granted_cases import RowKind
+from chassis.domain.responses.proposals import Cause, Stage
 from chassis.util.po_files import read_catalogue
 from chassis.webhooks.sender import ERRORS
 from gateway.api.authentication import SCOPES
@@ -41,6 +43,7 @@ from onehall.contracts import access, topology
 from onehall.contracts.actors import CHANNELS, CHECKS, STAFF_ROLES
 from onehall.contracts.errors import ERROR_OF_PATH
 from onehall.contracts.identity_verification import Route
+from services.cases.core.grounds.domain import SigningRole
 from services.cases.core.joint_parts.domain import JointOutcome
 from services.cases.documents.evidence.unusable_consents import REASONS
 from services.cases.documents.results import domain as results
@@ -90,6 +93,7 @@ KEY_PREFIXES = (
     "blank-unreadable.", "once-per.", "held-by.",
     *("automatic.reason.", "automatic.state.", "automatic.effect."),
     *(f"grounds.{family}." for family in ("check", "outcome", "proof", "source", "warning")),
+    "grounds.signature.", "archive.void-", "work.for-", "work.proposed-",
     *(f"archive.{family}-" for family in ("check", "gap", "identity", "kind", "origin", "role", "route")), "retention.",
     *("handling.", "item-handling.", "opening-doubt.", "import-kind.", "import-status.", "import-column."),
     *("booking.calendar", "booking.conflict-", "booking.documents-", "booking.fault-", "booking.state-"),
@@ -202,6 +206,17 @@ def test_no_key_is_unused() -> None:
     quoted = set(sources().split('"'))
     fixed = {key for key in CATALOGUES[DEFAULT].keys if not key.startswith(KEY_PREFIXES)}
     assert fixed - quoted == set()
+
+
+def test_the_worklist_and_the_case_file_have_a_text_for_every_code_of_a_proposal() -> None:
+    codes = {
+        "work.for-": get_args(Stage),
+        "work.proposed-": ("approve", "refuse"),
+        "archive.void-": get_args(Cause),
+        "archive.kind-": get_args(InternalKind),
+        "grounds.signature.": list(SigningRole),
+    }
+    assert {f"{prefix}{code}" for prefix in codes for code in codes[prefix]} <= CATALOGUES[DEFAULT].keys
 
 
 def test_every_staff_override_has_a_base_key() -> None:
