@@ -122,7 +122,7 @@ def test_after_closing_cases_go_on_and_drafts_wait(parks):
         parks.call("submit_application", code, form, **citizen, acr=2)
     assert parks.call("get_draft", draft, **citizen)["draft"]["is_withdrawn"]
     parks.call("act_on_case", number, "accept", versions="*")
-    parks.call("act_on_case", number, "approve", details={"confirmed": ["no-subject"]}, versions="*")
+    parks.call("act_on_case", number, "approve", None, None, {"confirmed": ["no-subject"]}, versions="*")
     assert parks.call("get_result", number, **citizen)["status"] == "valid"
     set_online(True)
     found = parks.call("get_draft", draft, **citizen)["draft"]
