@@ -38,7 +38,11 @@ SOURCE: Final[dict[str, Any]] = {
     "fee": 0,
     "legal_basis": {"zh-Hans": "演示用的虚构事项", "en": "A service made up for the demo"},
     "asks": {"树木": {"trees": {"title": {"zh-Hans": "树种、数量和位置", "en": "Which trees, and where"}}}},
-    "result": {"name": {"zh-Hans": "准予迁移树木决定书", "en": "Permission to move a tree"}, "form": "decision"},
+    "result": {
+        "name": {"zh-Hans": "准予迁移树木决定书", "en": "Permission to move a tree"},
+        "form": "decision",
+        "fields": ["full_name", "id_number", "trees"],
+    },
     "translations": {"树木": {"en": "The trees"}},
 }
 FILE: Final = ItemFile(Path(__file__), SOURCE, {}, {ITEM: SOURCE})
