@@ -184,7 +184,7 @@ def test_at_a_kiosk(browser, base, people, person, paper):
         # the account answers all questions about the applicant
         follow(kiosk.locator(MYSELF))
         fill_in(kiosk, SUBJECT)
-        press(kiosk, "filing.continue")
+        press(kiosk, "kiosk-filing.next")
         phone = scan(browser, base, kiosk)
         for index in range(len(MATERIALS)):
             phone.locator("[id^=camera-]").nth(index).set_input_files(paper)

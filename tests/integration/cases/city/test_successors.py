@@ -89,6 +89,7 @@ class Town(LiveDriver):
     def file_case(self, item):
         citizen = Actor(str(uuid.uuid4()), "web", acr=2)
         form = {"full_name": "王芳", "id_number": "11010519491231002X", "telephone": "13800138000"}
+        form["application_subject"] = "幸福路5号"
         return self.call("submit_application", item, form, actor=citizen)["number"]
 
     def worklist(self, department):

@@ -237,9 +237,12 @@ def test_a_bundle_outlasts_changes_of_a_part_with_a_form(city, source, file):
     city.publish_form(file)
     bundle = city.call("begin_item_draft", "养殖一件事", "511602", "bundle", actor=EDITOR)
     edit_item(city, bundle, parts=[{"item": source["code"]}, {"item": other["code"]}])
+    questions = city.describe(bundle)["form"]["properties"]
+    city.publish_form(city.attach(other), make_proposal(pasted_documents=["照片"]))
     before = city.describe(bundle)
     assert "池塘位置" not in str(before["form"])
-    city.publish_form(city.attach(other), make_proposal(pasted_documents=["照片"]))
+    # the part no longer asks for its subject, so the answer would reach nobody
+    assert questions.keys() ^ before["form"]["properties"].keys() == {"application_subject"}
     edit_item(city, source["code"], promised_days=1)
     city.review(file, "unpublish", SUPERVISOR)
     assert [asked(city, source), asked(city, other)] == [[], ["池塘位置"]]
