@@ -398,7 +398,7 @@ def _describe_internal_entry(words: Wording, entry: InternalEntry) -> str:
     elif entry["kind"] == "proposal":
         lines.append(t(f"work.proposed-{entry['about']}"))
     elif entry["kind"] == "proposal-void":
-        lines.append(t(f"archive.void-{entry['about']}"))
+        lines.append(t(f"proposal-cause.{entry['about']}"))
     if result := entry.get("result"):
         lines.append(t.pick(result["name"]))
         lines += [words.pair(*row) for row in _describe_values(words, result)]

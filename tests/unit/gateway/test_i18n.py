@@ -93,7 +93,7 @@ KEY_PREFIXES = (
     "blank-unreadable.", "once-per.", "held-by.",
     *("automatic.reason.", "automatic.state.", "automatic.effect."),
     *(f"grounds.{family}." for family in ("check", "outcome", "proof", "source", "warning")),
-    "grounds.signature.", "archive.void-", "work.for-", "work.proposed-",
+    "grounds.signature.", "work.for-", "work.proposed-",
     *(f"archive.{family}-" for family in ("check", "gap", "identity", "kind", "origin", "role", "route")), "retention.",
     *("handling.", "item-handling.", "opening-doubt.", "import-kind.", "import-status.", "import-column."),
     *("booking.calendar", "booking.conflict-", "booking.documents-", "booking.fault-", "booking.state-"),
@@ -212,7 +212,7 @@ def test_the_worklist_and_the_case_file_have_a_text_for_every_code_of_a_proposal
     codes = {
         "work.for-": get_args(Stage),
         "work.proposed-": ("approve", "refuse"),
-        "archive.void-": get_args(Cause),
+        "proposal-cause.": get_args(Cause),
         "archive.kind-": get_args(InternalKind),
         "grounds.signature.": list(SigningRole),
     }

@@ -87,5 +87,5 @@ def test_a_void_and_erased_proposal_keeps_its_author_and_is_no_gap(office):
     proposed, void = package.internal["entries"]
     assert (proposed["by"]["name"], proposed["text"], "result" in proposed) == (office.officer.subject, ERASED, False)
     assert (void["kind"], void["about"], void["by"]) == ("proposal-void", "case-changed", None)
-    assert "拟办决定失效办件有变动" in package.read("internal/internal.pdf")
+    assert "拟办决定失效办件有了变动" in package.read("internal/internal.pdf")
     assert package.internal["gaps"] == []
