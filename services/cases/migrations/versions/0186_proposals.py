@@ -7,7 +7,7 @@ down_revision = "0185"
 
 
 def upgrade() -> None:
-    op.execute("ALTER TABLE cases ADD is_proposed boolean NOT NULL DEFAULT false")
+    op.execute("ALTER TABLE cases ADD IF NOT EXISTS is_proposed boolean NOT NULL DEFAULT false")
     op.execute(
         """
         CREATE TABLE proposals (
