@@ -31,6 +31,8 @@ from tests.journeys.public_answers import CorrectedAnswer, return_and_approve_bu
 from tests.journeys.records import connect_register
 from tests.journeys.reorganisation import Reorganisation
 from tests.journeys.second_site import CLIENT_PAGE, add_library
+from tests.journeys.signed_decisions import SignedDecisions
+from tests.journeys.stated_subject import StatedSubject
 from tests.journeys.story import travel
 from tests.journeys.subscribers import TEST_EVENT, Subscribers
 from tests.journeys.traces import UNTRACED, leave_traces
@@ -314,6 +316,26 @@ def test_a_case_is_taken_up_after_each_change_of_the_city(city):
     story.merge()
     story.reopen()
     story.disable_officer()
+
+
+def test_the_result_of_an_imported_service_states_the_officers_subject(city):
+    story = StatedSubject(city)
+    story.state_line()
+    story.state_nothing()
+
+
+def test_a_signer_signs_an_approval_and_confirms_its_revocation(city):
+    story = SignedDecisions(city, "文化旅游局", "临时演出审批", has_reviewer=False)
+    story.propose_and_send_back()
+    story.sign_approval()
+    story.revoke()
+
+
+def test_a_reviewer_and_a_signer_sign_an_approval_and_a_refusal(city):
+    story = SignedDecisions(city, "体育局", "临时占用体育场地审批", has_reviewer=True)
+    story.propose_and_send_back()
+    story.sign_approval()
+    story.sign_refusal()
 
 
 def test_personal_data_is_treated_as_declared(city):
