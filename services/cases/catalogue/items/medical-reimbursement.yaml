@@ -315,5 +315,6 @@ example:
   discharged_on: "2026-09-08"
   total_amount: "8642.50"
   invoice_number: "0123456789"
+  invoice_code: "51060126"
   bank: 中国农业银行广安支行
   account_number: "6228480000000000000"
