@@ -22,6 +22,7 @@ NO_ACCOUNTS = {
     "cases.companies.account": "the company's own",
     "cases.counted_answers.made_by": "the id of a key",
     "cases.document_links.holder": "a kind of party",
+    "cases.document_types.held_by": "a kind of party",
     "rating.encounter_ratings.served_by": "a window of a hall",
     "rating.ratings.served_by": "a window of a hall",
 }

@@ -112,7 +112,7 @@ class ListDetail(ListSummary):
     next_line: int | None
     is_own: bool
     may_cancel: bool
-    lacks_signer: NotRequired[bool]
+    lacks_signer: bool
 
 
 class OfferView(TypedDict):

@@ -14,6 +14,7 @@ from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database
 from cli.common.sheet_review import skip_hidden
+from cli.common.suggestions import Choice
 from cli.common.tables import (
     Column,
     Record,
@@ -57,7 +58,7 @@ _COLUMNS = (
     default=None,
     help="With --confirm: whether OneHall prints the certificate, or only a decision.",
 )
-@click.option("--held-by", type=click.Choice(HOLDERS), help="With --confirm: who holds a type that the city adds.")
+@click.option("--held-by", type=Choice(HOLDERS), help="With --confirm: who holds a type that the city adds.")
 @click.option("--add-type", "new_types", metavar="NAME", multiple=True, help="A new document type that FILE uses.")
 @skip_hidden
 @with_json_lines

@@ -521,7 +521,7 @@ events:
   work.confirmation-wanted:
     subject: "Please confirm or decline: {{ item }} ({{ number }})"
     body: |
-      A colleague wants to take back the decision on case {{ number }} ("{{ item }}"). That needs a signer.
+      A colleague wants to undo the decision on case {{ number }} ("{{ item }}"). That needs a signer.
 
       Open the case to read why, then confirm or decline. If there are several signers, one of you is enough.
 

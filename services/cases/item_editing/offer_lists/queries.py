@@ -92,9 +92,8 @@ def get_offer_list(tx: Transaction, list_id: str, first_line: int = 0) -> ListDe
         "next_line": next_line,
         "is_own": offer_list.uploaded_by == tx.actor.subject,
         "may_cancel": access.can_cancel(tx, offer_list),
+        "lacks_signer": offer_list.status == "in-review" and access.lacks_signer(tx, offer_list),
     }
-    if offer_list.status == "in-review" and access.lacks_signer(tx, offer_list):
-        detail["lacks_signer"] = True
     if overlaps is not None:
         detail["overlaps"] = [
             {"title": overlap.title, "rows": len(overlap.lines), "first_lines": sorted(overlap.lines)[:20]}
