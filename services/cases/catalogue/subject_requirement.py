@@ -18,7 +18,7 @@ from services.cases.catalogue.family_proposals import is_named_as_payment, seems
 from services.cases.catalogue.item_result import Effect
 from services.cases.catalogue.result_fields import LICENCE_NUMBER, VALID_UNTIL, granted_in
 
-_EXEMPT_EFFECTS: Final = frozenset({"pays", "answers", "acknowledges", "ends"})
+_EXEMPT_EFFECTS: Final = frozenset({"pays", "answers", "ends"})
 _PERSON: Final = ("full_name", "id_document", "id_number")
 
 
@@ -33,6 +33,9 @@ def needs_subject(
     if "generated" not in description or "automatic" in description or "parts" in description:
         return False
     if result.get("is_about_applicant_only") or effect in _EXEMPT_EFFECTS:
+        return False
+    if effect == "acknowledges" and not description.get("documents"):
+        # such a receipt quotes what the applicant reports
         return False
     if effect is None and _seems_to_pay(description):
         return False

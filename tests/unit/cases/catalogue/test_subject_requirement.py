@@ -23,6 +23,10 @@ def test_other_effects_need_none(effect):
     assert not needs_subject(imported(), effect)
 
 
+def test_a_receipt_needs_one_if_the_report_is_in_its_documents():
+    assert needs_subject(imported("交工验收备案") | {"documents": [{"code": "report"}]}, "acknowledges")
+
+
 @pytest.mark.parametrize(
     "description",
     [
