@@ -37,6 +37,7 @@ from gateway.pages.cases.action_forms import FORMS, REASONED, Correction, Layout
 from gateway.pages.cases.for_whom import describe_account_doubts
 from gateway.pages.cases.grounds import describe_for_staff
 from gateway.pages.cases.held_licence import is_blocked_by_licence
+from gateway.pages.cases.missing_alternatives import list_empty_groups
 from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.pages.cases.result_draft import describe_draft
 from gateway.pages.cases.warning_details import describe_payment
@@ -62,7 +63,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     may_approve = any(find_form(name).approves for name in available)
     return {
         **_describe_applicant(page, file),
-        **_describe_findings(page, file, form),
+        **_describe_findings(page, file, form, common["documents"]),
         **_describe_application(page, file, common, correction, posted),
         **_describe_warnings(page, file, common["step_records"]),
         **_describe_correction(page, file, correction),
@@ -119,12 +120,15 @@ def _describe_applicant(page: Page, file: CaseFile) -> dict[str, Any]:
     }
 
 
-def _describe_findings(page: Page, file: CaseFile, form: FilledForm) -> dict[str, Any]:
+def _describe_findings(
+    page: Page, file: CaseFile, form: FilledForm, documents: Sequence[Mapping[str, Any]]
+) -> dict[str, Any]:
     return {
         "list_offer": file.get("list_offer"),
         "differing": action_forms.differing_of(file, page.translate),
         "doubts": filed_by.list_other_names(file, page.translate)
         + _warnings(form)
+        + (list_empty_groups(page, form, documents) if form else [])
         + describe_account_doubts(file, page.translate),
         "referral": describe_reasons(
             file.get("referral_reasons", ()), document_names(file["item"], page.translate), page.translate

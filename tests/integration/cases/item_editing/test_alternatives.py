@@ -79,6 +79,13 @@ def test_a_client_that_does_not_know_the_question_hands_in_any_of_them(office):
         office.apply_for("move", answers | {find_question(office, "move"): "none"}, ["m-3"])
 
 
+@pytest.mark.parametrize(("uploads", "is_named"), [(["m-3"], True), (["m-2", "m-3"], False)])
+def test_the_officer_sees_if_such_a_client_has_handed_in_none(office, uploads, is_named):
+    office.confirm("move", **GROUP)
+    number = office.apply_for("move", office.become_citizen("city-app"), uploads)
+    assert ("需要其中一种，但都没有上传" in office.open(f"/cases/{number}")) == is_named
+
+
 def test_each_situation_offers_only_its_own_materials(office):
     office.confirm("deed", **GROUP)
     of_all = find_question(office, "deed", "all")
