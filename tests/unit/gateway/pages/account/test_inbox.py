@@ -69,3 +69,14 @@ def test_an_agents_thread_says_whose_case_it_is() -> None:
     }
     _, gateway = signed_in(answers)
     assert "周桂芳" in gateway.get("/inbox").text.partition("<article")[2].partition("</article>")[0]
+
+
+@pytest.mark.parametrize(
+    ("event", "page"),
+    [("work.signature-wanted", "/cases/OH-1/proposal"), ("work.signer-lacking", "/department/signing")],
+)
+def test_a_message_to_staff_leads_to_the_same_page_as_its_email(event: str, page: str) -> None:
+    message = MESSAGE | {"id": "1", "event": event, "title": "Title", "page": page}
+    thread = {"name": NAME, "number": "OH-1", "message": None, "is_new": True, "messages": [message]}
+    _, gateway = signed_in({"notify.open_inbox": {"items": [thread], "next": None, "unread": 0}, "cases.get_named": {}})
+    assert f'href="{page}">Title' in gateway.get("/inbox").text
