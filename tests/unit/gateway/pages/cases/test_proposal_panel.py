@@ -124,3 +124,10 @@ def test_the_officer_reads_why_it_was_not_signed_and_keeps_their_text(ending: di
 def test_a_reopened_case_does_not_begin_with_the_signed_note() -> None:
     _, gateway = make_officer(make_file(earlier=[ENDED | {"outcome": "signed", "note": "Collect it"}]))
     assert "Collect it" not in gateway.get(PAGE).text
+
+
+def test_whoever_may_act_is_not_called_a_colleague() -> None:
+    _, gateway = make_officer(make_file(PROPOSAL, eligible=[None]))
+    page = gateway.get(PAGE).text
+    assert f'href="{PAGE}/proposal"' in page
+    assert "Next to act" not in page
