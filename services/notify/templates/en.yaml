@@ -183,7 +183,7 @@ short-subjects:
   mandate.offered: Act for somebody?
   work.guardianship-to-check: Guardian to check
   work.staff-added: Accounts to check
-  work.signing-rule-eased: Signing rule eased
+  work.signing-rule-eased: Signing rule changed
   work.unstaffed: Service lacks staff
   work.unstaffed-further: Service lacks staff
   work.item-review-wanted: Change needs review
@@ -440,7 +440,7 @@ events:
       Please check the list. If somebody on it does not work here, or did not ask for the change, tell an auditor and have the account disabled.
 
   work.signing-rule-eased:
-    subject: "Your office's rule for signatures was eased"
+    subject: "Your office's rule for signatures has changed"
     body: |
       A supervisor has reduced the number of people that some decisions take, or has named themselves as a reviewer or signer.
 
