@@ -208,6 +208,7 @@ class CaseRow(CaseView):
     referral_reasons: NotRequired[list[str]]
     helping_office: NotRequired[Office | None]
     is_proposed: NotRequired[bool]
+    has_returned_proposal: NotRequired[bool]
     proposal: NotRequired[WaitingProposal]
 
 

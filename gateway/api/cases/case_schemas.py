@@ -394,6 +394,7 @@ _UNPUBLISHED_IN_CASE: Final = {
     "referral_reasons",
     "helping_office",
     "is_proposed",
+    "has_returned_proposal",
     "proposal",
     "township",
 }

@@ -110,12 +110,14 @@ def _time_left(page: Page, case: CaseRow) -> tuple[str, str]:
 
 
 def _list_news(page: Page, case: CaseRow) -> list[Badge]:
-    """Return what the applicant has sent since an officer last worked on the case."""
+    """Return what has come back from the applicant, a reviewer or a signer since an officer worked on the case."""
     news = []
     if case.get("has_new_correction"):
         news.append(Badge(page.translate("work.correction-received"), "orange", "arrow-back-up"))
     if case.get("question") == "answered":
         news.append(Badge(page.translate("ask.new-answer"), "orange", "message"))
+    if case.get("has_returned_proposal"):
+        news.append(Badge(page.translate("work.proposal-returned"), "orange", "arrow-back-up"))
     return news
 
 

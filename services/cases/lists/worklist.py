@@ -25,7 +25,7 @@ from services.cases.city.cross_region.offices import describe_offices
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
 from services.cases.core.handling import assignable_officers, staff_departure
 from services.cases.core.region_filter import area_of, in_area
-from services.cases.core.signing.open_proposals import WAS_NAMED, OpenProposal
+from services.cases.core.signing.open_proposals import RETURNED, WAS_NAMED, OpenProposal
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.applicant_identity import applicant_label
@@ -136,6 +136,7 @@ def _page_extras(*, is_supervisor: bool, inherits: bool) -> CombinedQuery:
         papers=RECORDS,
         applicants=applicant_label.SOURCES,
         corrected=received_corrections.UNREAD,
+        returned=RETURNED,
         named=_NAMED,
     )
 
@@ -281,6 +282,7 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
     checklists = build_for_cases(tx, rows[:size], found["papers"])
     licence_ends = renewal_views.list_urgent(tx, rows[:size])
     corrected = {row["number"] for row in found["corrected"]}
+    returned = {row["number"] for row in found["returned"]}
     days_until = _make_day_counter(tx)
     waiting = _list_proposals(tx, found)
     proposals = {case.number: proposal for proposal, case in waiting}
@@ -307,6 +309,8 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
             row["referral_reasons"] = case.referral_reasons.split()
         if case.is_proposed:
             row["is_proposed"] = True
+        if case.number in returned and case.status == states.ACCEPTED:
+            row["has_returned_proposal"] = True
         if case.number in proposals:
             row["proposal"] = to_confirm.describe_proposal(proposals[case.number], names)
         return row

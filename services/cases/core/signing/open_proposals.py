@@ -8,6 +8,7 @@ from typing import Any, Final, NamedTuple
 
 from sqlalchemy import Row, text
 
+from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import department_values, in_department
 from services.cases.core.case_columns import select_case
 from services.cases.core.proposal import Proposal
@@ -19,6 +20,16 @@ WAS_NAMED: Final = """EXISTS (
     WHERE reviewers || signers @> jsonb_build_array(jsonb_build_object('account', CAST(:me AS text)))
 )"""
 """The SQL condition that some version of a rule names the account `:me`. No proposal waits for anybody else."""
+
+RETURNED: Final = Prepared(
+    "returned_proposals",
+    """
+    SELECT number FROM proposals WHERE number = ANY (CAST(:numbers AS text[]))
+    GROUP BY number
+    HAVING max(serial) = max(serial) FILTER (WHERE outcome IN ('returned', 'void'))
+    """,
+)
+"""Those of the cases `:numbers` whose last proposal was sent back or is void."""
 
 _NAMES: Final = tuple(field.name for field in fields(Proposal) if field.name != "content")
 _OPEN: Final = f"""

@@ -118,3 +118,17 @@ def test_only_named_people_need_a_further_statement_however_many_proposals_wait(
     for _ in range(3):
         office.propose_new()
     assert (count(office.colleague), count(office.signer)) == (without_rule, without_rule + 1)
+
+
+def test_a_returned_proposal_is_marked_until_the_officer_proposes_again(office):
+    def is_marked():
+        (row,) = office.list_work(office.officer, "mine")["items"]
+        return row.get("has_returned_proposal", False)
+
+    office.choose()
+    number, proposal = office.propose_new()
+    assert not is_marked()
+    send_back(office, number, proposal, office.signer)
+    assert is_marked()
+    propose(office, number, "approve")
+    assert not is_marked()

@@ -129,3 +129,8 @@ def test_an_officer_sees_which_case_awaits_a_signature() -> None:
     page = gateway.get("/work", headers=ENGLISH).text
     assert "Awaiting signature" in page
     assert "shown=to-confirm" not in page
+
+
+def test_a_row_says_that_its_proposal_has_come_back() -> None:
+    _, gateway = with_worklist([CASE | {"has_returned_proposal": True}])
+    assert "Proposal came back" in gateway.get("/work", headers=ENGLISH).text
