@@ -314,7 +314,7 @@ PAGES = {
     "report": ("leader", "/report"),
     "what to mend": ("supervisor", "/work/mend"),
     "archive": ("supervisor", "/department/archive?ended_from=2020-01-01"),
-    "signing rule": ("signer", "/department/signing"),
+    "signing rule": ("supervisor", "/department/signing"),
     "officer's case": ("officer", "/cases/{open}"),
     "department": ("officer", "/department/"),
     "new subscription": ("officer", "/department/new-subscription"),
