@@ -111,9 +111,12 @@ class Proposal:
         return self.action == "refuse" or self.content is None or bool(self.content.decision.warnings)
 
     def list_eligible(self, reviewers: Iterable[str], signers: Iterable[str]) -> list[str]:
-        """Return those of the named people who may act now. Nobody acts twice."""
-        named = reviewers if self.waits_for == REVIEWER else signers
-        return [account for account in named if account not in self.excluded]
+        """Return those of the named people who may act now. Nobody acts twice, so the only one who could sign does not
+        review."""
+        may_sign = [account for account in signers if account not in self.excluded]
+        if self.waits_for == SIGNER:
+            return may_sign
+        return [account for account in reviewers if account not in self.excluded and may_sign != [account]]
 
     def pass_on(self, reviewer: str, now: datetime, note: str | None) -> Proposal:
         return replace(
