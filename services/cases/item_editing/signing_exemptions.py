@@ -41,8 +41,14 @@ def can_waive(waived: Sequence[Requirement], approver: str, submitter: str) -> b
 
 def can_confirm_families(tx: Transaction, families: Mapping[str, ResultLink]) -> bool:
     """Return whether the actor may confirm the families that they have just saved, by item. Families have no review."""
-    before = {code: tx.catalogue.get(code) for code in families if code in tx.catalogue}
-    doubtful = [code for code, item in before.items() if item.automatic or _grants_nothing(families[code])]
+    before = {}
+    doubtful = []
+    for code, family in families.items():
+        if code not in tx.catalogue:
+            continue
+        before[code] = tx.catalogue.get(code)
+        if before[code].automatic or _grants_nothing(family):
+            doubtful.append(code)
     if not doubtful:
         return True
     links = link_store.load(tx.session, doubtful)

@@ -43,12 +43,15 @@ def list_page(
     remaining = [row for row in waiting if _key_of(row.case) > after]
     shown = remaining[:size]
     names = assignable_officers.names_of(tx, (row.proposal.proposed_by for row in shown))
-    items = [{**view(case), "proposal": describe_proposal(proposal, names)} for proposal, case in shown]
+    items = []
+    for proposal, case in shown:
+        items.append({**view(case), "proposal": describe_proposal(proposal, names)})
     if len(shown) < size:
         requests = second_officer.list_waiting(tx, None, size - len(shown))
         return {"items": [*items, *requests["items"]], "next": requests["next"]}
-    has_more = len(remaining) > size or bool(second_officer.list_waiting(tx, None, 1)["items"])
-    return {"items": items, "next": encode(_key_of(shown[-1].case)) if has_more else None}
+    if len(remaining) > size or second_officer.list_waiting(tx, None, 1)["items"]:
+        return {"items": items, "next": encode(_key_of(shown[-1].case))}
+    return {"items": items, "next": None}
 
 
 def describe_proposal(proposal: Proposal, names: Mapping[str, str]) -> WaitingProposal:

@@ -32,8 +32,10 @@ class Office:
 
     @property
     def own_rule(self) -> Rule | None:
-        versions = [rule for rule in self.book.list_versions(self.department) if rule.region == self.region]
-        return versions[-1] if versions else None
+        for rule in reversed(self.book.list_versions(self.department)):
+            if rule.region == self.region:
+                return rule
+        return None
 
     @property
     def revision(self) -> int:
@@ -42,8 +44,11 @@ class Office:
     @cached_property
     def inner_regions(self) -> list[str]:
         """The parts of the office's region that have their own rule."""
-        known = {rule.region for rule in self.book.list_versions(self.department)}
-        return sorted(region for region in known if region != self.region and is_inside(region, self.region))
+        inner = set()
+        for rule in self.book.list_versions(self.department):
+            if rule.region != self.region and is_inside(rule.region, self.region):
+                inner.add(rule.region)
+        return sorted(inner)
 
     @cached_property
     def items(self) -> list[ServiceItem]:
@@ -66,8 +71,11 @@ class Office:
     @cached_property
     def rules(self) -> list[Rule]:
         """The rules that hold for any of the office's work now."""
-        by_serial = {rule.serial: rule for work in self.works for rule in self.list_in_force(work)}
-        return [by_serial[serial] for serial in sorted(by_serial)]
+        by_serial = {}
+        for work in self.works:
+            for rule in self.list_in_force(work):
+                by_serial[rule.serial] = rule
+        return sorted(by_serial.values(), key=lambda rule: rule.serial)
 
     @property
     def level(self) -> Level:
@@ -81,7 +89,11 @@ class Office:
 
     def find_named(self, step: Level) -> dict[str, Named]:
         """Return the reviewers or the signers, by their accounts."""
-        return {person.account: person for rule in self.rules for person in rule.list_named(step)}
+        named = {}
+        for rule in self.rules:
+            for person in rule.list_named(step):
+                named[person.account] = person
+        return named
 
 
 def is_inside(region: str, outer: str) -> bool:

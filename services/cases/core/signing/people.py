@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
-from typing import Final
+from typing import Any, Final
 
-from sqlalchemy import text
+from sqlalchemy import Row, text
 
 from chassis.domain.staff_posts import Post
 from onehall.contracts.actors import Actor
@@ -37,12 +36,20 @@ def list_able(tx: Transaction, case: Case, accounts: Sequence[str]) -> list[str]
         return []
     able = set()
     for row in tx.session.execute(_PEOPLE, {"accounts": list(accounts), "number": case.number}):
-        if row.roles is not None:
-            person = Post(row.account, tuple(row.roles), row.department, row.hall, None).actor(tx.places)
-        else:
-            person = Actor(row.account, client="", roles=(OFFICER,), department=row.department or case.department)
-            region = row.area.ljust(6, "0") if row.area else None
-            person = replace(person, region=region, township=row.township, successors=tx.places.successors)
-        if roles.is_competent(person, case):
+        if roles.is_competent(_make_actor(tx, case, row), case):
             able.add(row.account)
     return [account for account in accounts if account in able]
+
+
+def _make_actor(tx: Transaction, case: Case, row: Row[Any]) -> Actor:
+    if row.roles is not None:
+        return Post(row.account, tuple(row.roles), row.department, row.hall, None).actor(tx.places)
+    return Actor(
+        row.account,
+        client="",
+        roles=(OFFICER,),
+        department=row.department or case.department,
+        region=row.area.ljust(6, "0") if row.area else None,
+        township=row.township,
+        successors=tx.places.successors,
+    )

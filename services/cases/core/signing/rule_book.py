@@ -51,9 +51,12 @@ class RuleBook:
         the level that it had before a transfer."""
         periods = self._list_periods(work, successors, filed_at)
         level = max(floor, *(period.level for period in periods))
-        reviewers = _list_accounts(periods, Level.REVIEWED, floor) if level is Level.REVIEWED else ()
-        signers = _list_accounts(periods, Level.SIGNED, floor) if level >= Level.SIGNED else ()
-        return Requirement(level, reviewers, signers)
+        if level is Level.ALONE:
+            return Requirement()
+        signers = _list_accounts(periods, Level.SIGNED, floor)
+        if level is Level.SIGNED:
+            return Requirement(level, signers=signers)
+        return Requirement(level, _list_accounts(periods, Level.REVIEWED, floor), signers)
 
     def _list_periods(self, work: Work, successors: Successors, since: datetime | None) -> list[_Period]:
         """Return the periods since that time, the present one last."""
@@ -88,22 +91,34 @@ def _select_rules(departments: Iterable[dict[str, Rule]], work: Work) -> list[Ru
         region = regions.nearest(by_region, work.region)
         if region is not None:
             nearest.append(by_region[region])
-    return [rule for rule in nearest if not any(other.replaces(rule, work) for other in nearest)]
+    return [rule for rule in nearest if not _is_replaced(rule, nearest, work)]
+
+
+def _is_replaced(rule: Rule, others: Iterable[Rule], work: Work) -> bool:
+    return any(other.replaces(rule, work) for other in others)
 
 
 def _list_accounts(periods: Sequence[_Period], step: Level, floor: Level) -> tuple[str, ...]:
     """Return who may act at this step. If today's rule names nobody, older cases keep those who were named last."""
+    named: list[Named] = []
     for period in reversed(periods):
-        named = [person for rule in period.rules for person in rule.list_named(step)]
+        for rule in period.rules:
+            named.extend(rule.list_named(step))
         if named:
-            accounts = [person.account for person in named if not _is_barred(person, periods, step, floor)]
-            return tuple(dict.fromkeys(accounts))
-    return ()
+            break
+    accounts = []
+    for person in named:
+        if person.account not in accounts and not _is_barred(person, periods, step, floor):
+            accounts.append(person.account)
+    return tuple(accounts)
 
 
 def _is_barred(person: Named, periods: Sequence[_Period], step: Level, floor: Level) -> bool:
     """People who name themselves get no say in a case that needed this step already."""
     if person.self_named_in is None:
         return False
-    levels = [period.level for period in periods if period.ended_by and period.ended_by.serial <= person.self_named_in]
-    return bool(levels) and max(floor, *levels) >= step
+    for period in periods:
+        is_before_naming = period.ended_by is not None and period.ended_by.serial <= person.self_named_in
+        if is_before_naming and max(floor, period.level) >= step:
+            return True
+    return False

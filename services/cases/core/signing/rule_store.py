@@ -69,12 +69,20 @@ def add(session: Session, rule: Rule) -> None:
         "level": int(rule.level),
         "saved_at": rule.saved_at,
         "saved_by": rule.saved_by,
-        "reviewers": json.dumps([asdict(person) for person in rule.reviewers]),
-        "signers": json.dumps([asdict(person) for person in rule.signers]),
+        "reviewers": _write_people(rule.reviewers),
+        "signers": _write_people(rule.signers),
         "services": json.dumps(dict(rule.services)),
         "handovers": json.dumps(rule.handovers.handovers),
     }
     session.execute(_ADD, values)
+
+
+def _write_people(people: tuple[Named, ...]) -> str:
+    return json.dumps([asdict(person) for person in people])
+
+
+def _read_people(people: list[dict[str, Any]]) -> tuple[Named, ...]:
+    return tuple(Named(**person) for person in people)
 
 
 def _read(row: Row[Any]) -> Rule:
@@ -85,8 +93,8 @@ def _read(row: Row[Any]) -> Rule:
         level=Level(row.level),
         saved_at=row.saved_at,
         saved_by=row.saved_by,
-        reviewers=tuple(Named(**person) for person in row.reviewers),
-        signers=tuple(Named(**person) for person in row.signers),
+        reviewers=_read_people(row.reviewers),
+        signers=_read_people(row.signers),
         services={item: Level(level) for item, level in row.services.items()},
         handovers=Successors(row.handovers),
     )
