@@ -64,6 +64,8 @@ class SigningRuleView(TypedDict):
     regions_with_own_rule: list[str]
     officers: list[RulePerson]
     """Who can be named."""
+    unnamed: list[str]
+    """The accounts that stand in for names here, because only `identity` has those."""
     gone: list[str]
     """The names of people whom the rule names, but who cannot be named again."""
     self_named: list[str]

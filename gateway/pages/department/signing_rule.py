@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Annotated, Final
 
 from fastapi import HTTPException, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.signing_rules import RuleChoice
+from chassis.domain.responses.signing_rules import RuleChoice, SigningRuleView
 from gateway.http.lazy_routes import Router
-from gateway.rpc.methods import cases
+from gateway.rpc.methods import cases, identity
 from gateway.web.edit_conflicts import revision_read
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import Fault, InvalidInput, TextChanged
@@ -87,17 +88,37 @@ async def _show(
 ) -> Response:
     """A form that comes back with errors keeps its revision, so that it cannot overwrite a colleague's change."""
     rule = await page.call_as_oneself(cases.get_signing_rule, page.signed_in.name)
-    status = 412 if done == "changed" else 200
+    if rule["unnamed"]:
+        _add_names(rule, await page.call_as_oneself(identity.get_staff_names, rule["unnamed"]))
+    choice, revision, status = rule["choice"], rule["revision"], 200
+    if posted:
+        choice, revision, status = _read_choice(posted), revision_read(posted), 422
+    if done == "changed":
+        status = 412
     sent = posted or FormData()
     return page.render(
         "department/signing_rule.html",
-        422 if errors else status,
+        status,
         rule=rule,
-        choice=_read_choice(posted) if posted else rule["choice"],
-        revision=revision_read(posted) if posted else rule["revision"],
+        choice=choice,
+        revision=revision,
         added=_list_values(sent, "added"),
         added_level=text_in(sent, "added_level"),
         leaves_immediate=bool(text_in(sent, "immediate")),
         errors=errors or {},
         done=done,
     )
+
+
+def _add_names(rule: SigningRuleView, names: Mapping[str, str]) -> None:
+    """Replace the accounts of colleagues who have never opened a worklist."""
+
+    def name_all(people: list[str]) -> list[str]:
+        return [names.get(person) or person for person in people]
+
+    for officer in rule["officers"]:
+        officer["name"] = names.get(officer["name"]) or officer["name"]
+    for entry in rule["log"]:
+        entry["reviewers"] = name_all(entry["reviewers"])
+        entry["signers"] = name_all(entry["signers"])
+    rule["gone"] = name_all(rule["gone"])

@@ -53,7 +53,7 @@ class ConfirmationWanted(WorkNotice):
 
 @dataclass(frozen=True, slots=True)
 class SigningRuleEased(Event):
-    """A supervisor has lowered a level of the office's rule, or named themselves. `account` is one of its signers."""
+    """A supervisor has lowered a level of the rule, chosen a system, or named themselves. `account` is a signer."""
 
     type = "work.signing-rule-eased"
     source = "cases"

@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-import uuid
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from chassis.domain import staff_posts
 from chassis.domain.responses.signing_rules import RuleChoice
-from chassis.messaging import outbox
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, TextChanged
-from onehall.contracts.events import SigningRuleEased
 from services.cases.casework.signing_rules import open_proposals, store
 from services.cases.casework.signing_rules.office import Office, require_office
-from services.cases.core.signing import rule_store
+from services.cases.core.signing import notifications, rule_store
 from services.cases.core.signing.rule import Level, Named, Rule
 from services.cases.core.signing.rule_book import RuleBook
 from services.cases.core.transaction import Transaction
@@ -40,19 +37,18 @@ def save_rule(tx: Transaction, revision: int, choice: RuleChoice) -> None:
         open_proposals.follow_rule(tx, case)
     after = replace(before, book=RuleBook([*before.book.versions, rule]))
     if _is_lowered(before, after) or _has_named_self(rule):
-        _notify_signers(tx, {*before.find_named(Level.SIGNED), *after.find_named(Level.SIGNED)})
+        notifications.warn_of_easing(tx, {*before.find_named(Level.SIGNED), *after.find_named(Level.SIGNED)})
 
 
 def _check(office: Office, choice: RuleChoice) -> list[Fault]:
-    levels = [int(level) for level in Level]
+    levels = list(map(int, Level))
     if choice["level"] not in levels:
         return [Fault(pointer="/level", rule="enum", value=levels)]
     codes = {item.code for item in office.items}
-    if any(code not in codes or level not in levels for code, level in choice["services"].items()):
-        return [Fault(pointer="/services", rule="enum", value=levels)]
-    officers = {
-        officer["account"] for officer in store.list_officers(office.tx.session, office.department, office.region)
-    }
+    for code, level in choice["services"].items():
+        if code not in codes or level not in levels:
+            return [Fault(pointer="/services", rule="enum", value=levels)]
+    officers = {officer["account"] for officer in store.list_officers(office.tx, office.department, office.region)}
     highest = max([choice["level"], *choice["services"].values()])
     faults = [
         *_check_people("/reviewers", choice["reviewers"], officers, is_needed=highest >= Level.REVIEWED),
@@ -111,8 +107,3 @@ def _is_lowered(before: Office, after: Office) -> bool:
 
 def _has_named_self(rule: Rule) -> bool:
     return any(person.self_named_in == rule.serial for person in (*rule.reviewers, *rule.signers))
-
-
-def _notify_signers(tx: Transaction, signers: set[str]) -> None:
-    for account in sorted(signers - {tx.actor.subject}):
-        outbox.add(tx.session, SigningRuleEased(str(uuid.uuid4()), account), sequence=1, actor=tx.actor)

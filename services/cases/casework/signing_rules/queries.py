@@ -30,25 +30,36 @@ def get_rule(tx: Transaction, name: str | None) -> SigningRuleView:
     """Return the rule of the actor's office. `name` is the actor's, who may not have opened a worklist yet."""
     office = require_office(tx, rule_store.load_book(tx.session))
     assignable_officers.save_own_name(tx, name or "")
-    officers = store.list_officers(tx.session, office.department, office.region)
-    able = {officer["account"] for officer in officers}
-    named = [*office.find_named(Level.REVIEWED).values(), *office.find_named(Level.SIGNED).values()]
+    officers = store.list_officers(tx, office.department, office.region)
     versions = _list_versions(office)
-    names = store.load_names(tx.session, _list_accounts([*versions, *office.rules]))
-    inherited = [rule for rule in office.rules if rule is not office.own_rule]
+    names = store.load_names(tx.session, _collect_accounts([*versions, *office.rules]))
+    able = {officer["account"]: officer["name"] for officer in officers}
+    gone = set()
+    self_named = set()
+    for person in (*office.find_named(Level.REVIEWED).values(), *office.find_named(Level.SIGNED).values()):
+        if person.account not in able:
+            gone.add(names[person.account])
+        if person.self_named_in:
+            self_named.add(names[person.account])
     return {
         "office": RuleOffice(department=office.department, region=office.region),
         "revision": office.revision,
         "may_change": office.may_change,
         "choice": _describe_choice(office),
-        "inherited": [RuleOffice(department=rule.department, region=rule.region) for rule in inherited],
+        "inherited": _list_inherited(office),
         "regions_with_own_rule": office.inner_regions,
         "officers": officers,
-        "gone": sorted({names[person.account] for person in named if person.account not in able}),
-        "self_named": sorted({names[person.account] for person in named if person.self_named_in}),
+        "unnamed": [account for account, shown in (names | able).items() if shown == account],
+        "gone": sorted(gone),
+        "self_named": sorted(self_named),
         "services": [_describe_service(tx, item) for item in office.items],
         "log": _describe_log(tx, versions, names),
     }
+
+
+def _list_inherited(office: Office) -> list[RuleOffice]:
+    inherited = [rule for rule in office.rules if rule is not office.own_rule]
+    return [RuleOffice(department=rule.department, region=rule.region) for rule in inherited]
 
 
 def _describe_choice(office: Office) -> RuleChoice:
@@ -83,9 +94,13 @@ def _list_versions(office: Office) -> list[Rule]:
     return [rule for rule in versions if is_inside(rule.region, office.region) or is_inside(office.region, rule.region)]
 
 
-def _list_accounts(rules: list[Rule]) -> set[str]:
-    named = {person.account for rule in rules for person in (*rule.reviewers, *rule.signers)}
-    return named | {rule.saved_by for rule in rules}
+def _collect_accounts(rules: list[Rule]) -> set[str]:
+    accounts = set()
+    for rule in rules:
+        accounts.add(rule.saved_by)
+        for person in (*rule.reviewers, *rule.signers):
+            accounts.add(person.account)
+    return accounts
 
 
 def _describe_log(tx: Transaction, versions: list[Rule], names: Mapping[str, str]) -> list[RuleLogEntry]:

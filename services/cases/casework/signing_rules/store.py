@@ -12,17 +12,16 @@ from chassis.domain.responses.signing_rules import RulePerson
 from onehall.contracts.regions import significant
 from services.cases.core.case_columns import select_case
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME, in_order
+from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
-# Unlike an assignee, a head need not have worked here lately. The officials of a system were never seen (`epoch`).
+# What `identity` has reported decides, so a head need not have worked here. Officials of a system have `epoch`.
 _OFFICERS: Final = text(
     """
-    SELECT subject, coalesce(nullif(name, ''), subject) AS name, username FROM case_staff
-    WHERE department = :department AND NOT is_system AND seen_at > 'epoch'
-        AND (starts_with(:area, area) OR starts_with(area, :area)) AND NOT EXISTS (
-            SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
-                AND (post.department IS DISTINCT FROM :department OR 'officer' <> ALL (post.roles))
-        )
+    SELECT coalesce(post.account, subject) AS account, name, username, post.roles, post.hall, area
+    FROM staff_posts AS post FULL JOIN case_staff AS staff ON subject = post.account
+    WHERE post.department = :department AND 'officer' = ANY (post.roles)
+        OR post.account IS NULL AND staff.department = :department AND NOT is_system AND seen_at > 'epoch'
     """
 )
 _NAMES: Final = text(
@@ -39,12 +38,23 @@ def list_proposed(session: Session, departments: Collection[str]) -> list[Case]:
     return [Case(*row) for row in session.execute(_PROPOSED, {"departments": list(departments)})]
 
 
-def list_officers(session: Session, department: str, region: str) -> list[RulePerson]:
-    rows = session.execute(_OFFICERS, {"department": department, "area": significant(region)})
-    return [RulePerson(account=row["subject"], name=row["name"]) for row in in_order(row._asdict() for row in rows)]
+def list_officers(tx: Transaction, department: str, region: str) -> list[RulePerson]:
+    """Return the officers who are competent in the region, or in a part of it. An account stands in for a name that is
+    unknown here."""
+    wanted = significant(region)
+    officers = []
+    for row in tx.session.execute(_OFFICERS, {"department": department}):
+        area = row.area
+        if row.roles is not None:
+            area = significant(tx.places.region_of(row.hall) or "")
+        if wanted.startswith(area) or area.startswith(wanted):
+            officers.append({"subject": row.account, "name": row.name or row.account, "username": row.username})
+    return [RulePerson(account=officer["subject"], name=officer["name"]) for officer in in_order(officers)]
 
 
 def load_names(session: Session, accounts: Collection[str]) -> dict[str, str]:
     """Map each account to its officer's name, or else to itself."""
-    names = {row.subject: row.name for row in session.execute(_NAMES, {"accounts": list(accounts)})}
-    return {account: names.get(account, account) for account in accounts}
+    names = dict(zip(accounts, accounts, strict=True))
+    for row in session.execute(_NAMES, {"accounts": list(accounts)}):
+        names[row.subject] = row.name
+    return names

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
-from services.cases.core.signing.requirement import find_requirement
+from collections.abc import Iterable
+
+from services.cases.catalogue.service_item import ServiceItem
+from services.cases.core.signing import notifications, rule_store
+from services.cases.core.signing.requirement import describe_work, find_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
@@ -13,6 +17,16 @@ def can_assign_to_system(tx: Transaction, case: Case, system: str) -> bool:
         return True
     requirement = find_requirement(tx, case)
     return not requirement.needs_signature or tx.actor.subject in requirement.signers
+
+
+def announce_choice(tx: Transaction, items: Iterable[ServiceItem], system: str) -> None:
+    """Notify the signers of the services that the system decides from now on."""
+    book = rule_store.load_book(tx.session)
+    signers: set[str] = set()
+    for item in items:
+        if tx.catalogue.systems.get(item.code) != system:
+            signers.update(book.find_requirement(describe_work(item), tx.places.successors).signers)
+    notifications.warn_of_easing(tx, signers)
 
 
 def _can_handler_decide(tx: Transaction, case: Case) -> bool:

@@ -14,6 +14,7 @@ from onehall.contracts.events import (
     ReviewWanted,
     SignatureWanted,
     SignerLacking,
+    SigningRuleEased,
     WorkNotice,
 )
 from services.cases.core.transaction import Transaction
@@ -47,6 +48,13 @@ def ask_to_confirm(tx: Transaction, case: Case, signers: Collection[str]) -> Non
     """Notify the signers of a colleague's request to take a decision back (`second_officer`)."""
     for account in sorted(signers):
         _add(tx, ConfirmationWanted, case, account)
+
+
+def warn_of_easing(tx: Transaction, signers: Collection[str]) -> None:
+    """Notify the signers that a supervisor has taken decisions out of their hands."""
+    for account in sorted(signers):
+        if account != tx.actor.subject:
+            outbox.add(tx.session, SigningRuleEased(str(uuid.uuid4()), account), sequence=1, actor=tx.actor)
 
 
 def _notify_level(tx: Transaction, event: type[WorkNotice], case: Case, eligible: Collection[str]) -> None:

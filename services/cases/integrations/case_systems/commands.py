@@ -21,6 +21,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import bulk_store
 from services.cases.core import store as cases
 from services.cases.core.handling import assignable_officers
+from services.cases.core.signing.case_systems import announce_choice
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.case_systems import store
 from services.cases.integrations.case_systems.officer_scope import own_items, scope_of
@@ -58,6 +59,7 @@ def choose_system(tx: Transaction, items: object, system: str | None, with_open:
         known = _require_system(tx, system)
         if any(not known.serves(item.region) for item in chosen.values()):
             raise InvalidInput([field_error("/system", "systemRegion", True)])
+        announce_choice(tx, chosen.values(), system)
         store.choose(tx.session, list(chosen), system)
     catalogue.increment_revision(tx.session)
     if system is None or not with_open:

@@ -17,7 +17,7 @@ from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.signing.rule import Level, Requirement
 from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.attachments import Hall
-from tests.support.cases.proposals import propose, read_signing, sign
+from tests.support.cases.proposals import pass_on, propose, read_signing, sign
 from tests.support.cases.served_case import claims_of
 from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
 from tests.support.cases.transactions import SHIPPED
@@ -239,3 +239,35 @@ def test_no_change_of_the_rule_lets_a_supervisor_decide_an_earlier_case(office):
         sign(office, number, proposal, office.supervisor)
     warnings = office.sql("SELECT body FROM outbox WHERE body LIKE :of", of=f"%work.signer-lacking%{number}%")
     assert len(warnings) == 1
+
+
+def test_a_head_who_has_never_signed_in_is_named_and_asked(office):
+    head = replace(office.head, subject=str(uuid.uuid4()))
+    office.sql(
+        "INSERT INTO staff_posts (account, roles, department, changed_at) VALUES (:head, '{officer}', :of, now())",
+        head=head.subject,
+        of=office.department,
+    )
+    office.rpc.answers["identity.get_staff_names"] = {head.subject: "Gao"}
+    assert "Gao" in office.open_page().text
+
+    assert office.open_page(**office.read_form() | {"level": "2", "signers": head.subject}).status_code == 303
+
+    page = office.open_page(office.officer).text
+    assert (page.count("Gao"), head.subject in page) == (2, False)
+    number = office.file()
+    proposal = propose(office, number)
+    assert len(office.list_notices("work.signature-wanted", head)) == 1
+    assert sign(office, number, proposal, head)["outcome"] == "signed"
+
+
+def test_the_last_possible_signer_is_kept_for_the_signature(office):
+    office.save(3, [office.head], [office.head, office.deputy])
+    number = office.file()
+    proposal = propose(office, number)
+
+    assert office.list_notices("work.review-wanted", office.head) == []
+    with pytest.raises(NotPermitted):
+        pass_on(office, number, proposal, office.head)
+    pass_on(office, number, proposal, office.deputy)
+    assert sign(office, number, proposal, office.head)["outcome"] == "signed"

@@ -393,3 +393,14 @@ def test_another_department_uses_its_system_under_a_signing_rule_only_if_it_does
     else:
         case.act("assign", OFFICER, to=system.subject)
         assert case.read_case(OFFICER)["system"]["subject"] == system.subject
+
+
+def test_the_signers_are_notified_when_a_system_is_chosen_in_their_place(office):
+    office.poll()
+    head = f"head-of-{office.system.subject}"
+    set_rule(office.database, signers=[head])
+
+    office.choose(office.system)
+
+    (notice,) = office.sql("SELECT body FROM outbox WHERE body LIKE :account", account=f"%{head}%")
+    assert "work.signing-rule-eased" in notice
