@@ -66,6 +66,9 @@ def _seems_to_pay(description: Mapping[str, Any]) -> bool:
     form = description.get("result", {}).get("form")
     if form == "certificate" or description.get("kind") == "licence":
         return False
-    if form == "payment" or description.get("kind") in ("benefit", "award"):
+    if form == "payment" or description.get("kind") == "benefit":
         return True
+    if description.get("kind") == "award":
+        # its draft also asks for an amount, but most awards are a title without one
+        return False
     return is_named_as_payment(material_name(dict(description)))

@@ -45,7 +45,12 @@ def test_services_that_need_none(description):
 
 
 def test_a_confirmed_effect_wins_over_the_kind():
-    assert needs_subject(imported(kind="award"), "decides")
+    assert needs_subject(imported(kind="benefit"), "decides")
+
+
+def test_an_award_needs_one_until_it_is_confirmed_as_a_payment():
+    assert needs_subject(imported("见义勇为表彰", "award"), None)
+    assert not needs_subject(imported("见义勇为表彰", "award"), "pays")
 
 
 def test_an_added_question_counts_only_if_it_is_answered():

@@ -57,9 +57,7 @@ def _ask_line(tx: Transaction, draft: Draft) -> Asking:
         return "no"
     if subject.is_required(tx, draft):
         return "open"
-    # an award counts as a payment, but most are a title without a sum
-    is_paid = basis.may_pay and basis.item.kind != "award"
-    is_bare = basis.item.is_generated and not (granted or is_paid or basis.approval.licence)
+    is_bare = basis.item.is_generated and not (granted or subject.is_payment_only(basis) or basis.approval.licence)
     return "open" if is_bare or basis.describes_change else "folded"
 
 

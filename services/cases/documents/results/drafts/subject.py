@@ -9,14 +9,19 @@ from services.cases.catalogue.subject_question import APPLICATION_TEXT, SUBJECT
 from services.cases.catalogue.subject_requirement import names_subject, needs_subject
 from services.cases.core.information_requests import find_current_item, may_be_information_request
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.composition import Draft
+from services.cases.documents.results.composition import Basis, Draft
 from services.cases.documents.results.edits import POINTER
+
+
+def is_payment_only(basis: Basis) -> bool:
+    """An award counts as a payment, but most are a title without a sum."""
+    return basis.may_pay and basis.item.kind != "award"
 
 
 def is_required(tx: Transaction, draft: Draft) -> bool:
     """What a supervisor has said since the filing counts, too."""
     basis = draft.basis
-    if tx.automatic_grounds is not None or basis.may_pay:
+    if tx.automatic_grounds is not None or is_payment_only(basis):
         return False
     if not needs_subject(basis.item.description, basis.approval.effect, basis.answers.keys()):
         return False

@@ -117,8 +117,11 @@ def test_payments_cancellations_and_written_services_need_no_subject(office, ite
     assert "result.no_subject" not in office.open(number).text
 
 
-def test_an_award_offers_its_line_because_it_may_state_no_sum(office):
-    assert office.draft(office.apply("award"))["asks"]["granted_line"] == "open"
+def test_an_award_says_what_it_is_for_because_it_may_state_no_sum(office):
+    number = office.apply("award")
+    title_only = {"no_sum": True, "concerns_nobody": True}
+    assert office.approve(number, **title_only) == {"/confirmed": "confirm"}
+    assert office.approve(number, granted_line="见义勇为先进个人", **title_only) == {}
     assert office.draft(office.apply("pension"))["asks"]["granted_line"] == "folded"
 
 
