@@ -37,6 +37,8 @@ def describe_subject(
     name = subject["pointer"].removeprefix("/").replace("/", ".")
     is_empty = not text_in(inputs, name) and NO_SUBJECT_TICK not in inputs
     # `cases` looks for warnings only when all values are valid, and the officer should not be sent back twice
-    is_lacking = is_refused(faults) or (bool(faults) and is_empty and not draft["before"])
-    error = translate("result-draft.subject-needed") if is_lacking else ""
+    will_be_refused = bool(faults) and is_empty and not draft["before"]
+    error = ""
+    if is_refused(faults) or will_be_refused:
+        error = translate("result-draft.subject-needed")
     return ShownSubject(name, subject["words"] or "", error)

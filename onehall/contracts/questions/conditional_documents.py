@@ -72,13 +72,19 @@ def all_documents(resolved: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 def _list_unchosen(form: Form, answers: Mapping[str, Any]) -> list[str]:
     """Return the alternatives among which nobody has chosen. A client that does not know the question uploads any."""
-    independent = [name for name, question in form.questions.items() if question.schema.get(INDEPENDENT)]
-    unanswered = {name for name in independent if answers.get(name) is None}
-    waiting = [document for document in form.documents if not unanswered.isdisjoint(document.asked_if.names)]
-    if not waiting:
+    unanswered = set()
+    for name, question in form.questions.items():
+        if question.schema.get(INDEPENDENT) and answers.get(name) is None:
+            unanswered.add(name)
+    # the walk is slow, and most items have no alternatives
+    if not _list_depending_on(form, unanswered):
         return []
-    unanswered &= {answer.key for answer in form.walk(answers) if answer.is_asked}
-    return [document.code for document in waiting if not unanswered.isdisjoint(document.asked_if.names)]
+    asked = {answer.key for answer in form.walk(answers) if answer.is_asked}
+    return _list_depending_on(form, unanswered & asked)
+
+
+def _list_depending_on(form: Form, questions: set[str]) -> list[str]:
+    return [document.code for document in form.documents if questions.intersection(document.asked_if.names)]
 
 
 def _instances(document: Document, form: Form, answers: Mapping[str, Any]) -> list[ApplicableDocument]:

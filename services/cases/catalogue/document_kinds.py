@@ -60,8 +60,9 @@ class DocumentType:
 def make_own_type(code: str, name: dict[str, str], held_by: HeldBy | None) -> DocumentType:
     if held_by is None:
         return DocumentType(code, name)
-    states = () if held_by == "person" else ("company_address", "representative")
-    return DocumentType(code, name, held_by, states=states, is_holder_confirmed=True)
+    if held_by == "person":
+        return DocumentType(code, name, held_by, is_holder_confirmed=True)
+    return DocumentType(code, name, held_by, states=("company_address", "representative"), is_holder_confirmed=True)
 
 
 @cache

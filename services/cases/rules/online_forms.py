@@ -117,9 +117,13 @@ def keep_unknown_answers(
 
 def _list_known_independent(form: Form, answers: Mapping[str, Any]) -> set[str]:
     """Whoever answers an independent question also knows those that follow from their answer."""
+    known = set()
     independent = list_independent(form)
-    answered = {name for name in independent if answers.get(name) is not None}
-    return answered | {name for name in independent if not answered.isdisjoint(form.questions[name].asked_if.names)}
+    for name in independent:
+        deciding = independent.intersection(form.questions[name].asked_if.names)
+        if any(answers.get(question) is not None for question in (name, *deciding)):
+            known.add(name)
+    return known
 
 
 def _list_replacements(form: Form, answers: Mapping[str, Any]) -> set[str]:

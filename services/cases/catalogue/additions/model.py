@@ -72,7 +72,10 @@ class Additions:
 
     def list_adjusted(self) -> list[str]:
         """Return the materials that are optional or in a group."""
-        return [*self.optional, *(code for group in self.alternatives for code in group)]
+        adjusted = list(self.optional)
+        for group in self.alternatives:
+            adjusted += group
+        return adjusted
 
     @classmethod
     def parse(cls, stored: Mapping[str, Any]) -> Additions:

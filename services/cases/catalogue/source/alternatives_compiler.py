@@ -48,13 +48,20 @@ def list_demanded(source: Source) -> list[str]:
 
 def split_by_situation(source: Source, codes: Sequence[str]) -> dict[Members, list[Situation]]:
     """Return each selection of these materials that some situations ask for, with these situations."""
-    asked_in = {code: list_situations(in_long_form(source["documents"][code])) for code in codes}
     selections: dict[Members, list[Situation]] = {}
-    for situation in _list_all_situations(source):
-        members = tuple(code for code in codes if not asked_in[code] or situation in asked_in[code])
-        if members:
+    for situation in list_all_situations(source):
+        if members := _select_asked(source, codes, situation):
             selections.setdefault(members, []).append(situation)
     return selections
+
+
+def _select_asked(source: Source, codes: Sequence[str], situation: Situation) -> Members:
+    asked = []
+    for code in codes:
+        only_in = list_situations(in_long_form(source["documents"][code]))
+        if not only_in or situation in only_in:
+            asked.append(code)
+    return tuple(asked)
 
 
 def count_most_together(source: Source, codes: Sequence[str]) -> int:
@@ -72,7 +79,7 @@ def compile_group(source: Source, group: Sequence[str], number: int) -> Compiled
             continue
         name = f"one_of_{short_hash(*sorted(members))[:8]}"
         question = _make_question(source, members, number)
-        if situations != _list_all_situations(source):
+        if situations != list_all_situations(source):
             question["if"] = {SITUATION: situations}
         compiled.questions[name] = question
         compiled.questions[f"{name}_reason"] = defaults()["additions"]["one_of"]["reason"] | {"if": {name: [NONE]}}
@@ -94,8 +101,10 @@ def _make_question(source: Source, members: Members, number: int) -> dict[str, A
 
 
 def _join_tests(tests: Mapping[str, list[Any]]) -> dict[str, Any]:
-    return {ANY_OF: dict(tests)} if len(tests) > 1 else dict(tests)
+    if len(tests) > 1:
+        return {ANY_OF: dict(tests)}
+    return dict(tests)
 
 
-def _list_all_situations(source: Source) -> list[Situation]:
+def list_all_situations(source: Mapping[str, Any]) -> list[Situation]:
     return [situation["code"] for situation in source.get("situations", ())] or [None]

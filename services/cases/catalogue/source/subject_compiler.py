@@ -11,6 +11,7 @@ from services.cases.catalogue.additions.model import Additions
 from services.cases.catalogue.item_defaults import defaults
 from services.cases.catalogue.item_result import ACTS_ON_HELD, ItemResult
 from services.cases.catalogue.source.additions_compiler import mark_independent
+from services.cases.catalogue.source.alternatives_compiler import list_all_situations
 from services.cases.catalogue.source.paper_form_compiler import MergedForms, list_situations
 from services.cases.catalogue.subject_question import SUBJECT
 from services.cases.catalogue.subject_requirement import needs_subject
@@ -23,7 +24,7 @@ def add_subject_question(source: Source, item: Mapping[str, Any], additions: Add
     """
     if additions.form and additions.form.select_questions(additions.omitted):
         return source
-    situations = [situation["code"] for situation in item.get("situations", ())] or [None]
+    situations = list_all_situations(item)
     asked = [code for code in situations if _lacks_subject(item, code, forms)]
     if not asked:
         return source

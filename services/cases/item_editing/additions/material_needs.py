@@ -49,11 +49,15 @@ def fit_needs_to_district(fitted: Additions, shown: Guide, guide: Guide) -> Addi
     """A district takes over the choices about the materials that it lists too, and keeps those about its others."""
     free = list_adjustable(guide).keys() - {*fitted.replaced, fitted.photo}
     unseen = free - list_adjustable(shown).keys()
-    groups = [[code for code in group if code in free] for group in fitted.alternatives]
     optional = free.intersection(fitted.optional) | unseen.intersection(guide.additions.optional)
-    groups = [group for group in groups if count_most_together(guide.source, group) > 1]
+    groups = []
+    for group in fitted.alternatives:
+        members = [code for code in group if code in free]
+        if count_most_together(guide.source, members) > 1:
+            groups.append(members)
     free -= optional.union(*groups)
     for group in guide.additions.alternatives:
-        if free.issuperset(group) and not unseen.isdisjoint(group):
+        is_its_own = not unseen.isdisjoint(group)
+        if is_its_own and free.issuperset(group):
             groups.append(group)
     return replace(fitted, optional=sorted(optional), alternatives=groups)

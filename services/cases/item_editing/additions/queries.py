@@ -74,15 +74,18 @@ def get_additions(tx: Transaction, code: str, form_code: str | None = None) -> S
 
 def _compile_with_subject(guide: Guide, form: ReadyForm | None, choices: Choices) -> ServiceItem:
     """Return the open service as it would be without the department's choices about the subject."""
-    omitted = [name for name in (*form.questions, *form.rows) if name not in choices["asked"]] if form else []
+    omitted = []
+    if form:
+        omitted = [name for name in (*form.questions, *form.rows) if name not in choices["asked"]]
     additions = replace(guide.additions, form=form, omitted=omitted, subject_hint="", is_about_applicant_only=False)
     links = replace(guide.links, additions={guide.code: additions})
     return ServiceItem(compile_item(STAND_IN_LIMITS | guide.source, guide.code, online=True, links=links))
 
 
 def _needs_subject(item: ServiceItem) -> bool:
-    effects = item.result.effects if item.result else ()
-    return any(needs_subject(item.description, effect) for effect in effects or [None])
+    if item.result is None or not item.result.effects:
+        return needs_subject(item.description, None)
+    return any(needs_subject(item.description, effect) for effect in item.result.effects)
 
 
 def get_preview(

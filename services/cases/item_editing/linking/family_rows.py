@@ -206,7 +206,9 @@ def find_holder(row: FamilyRow, links: Links) -> str | None:
     known = find_type(links, row.link.type, row.new_type)
     if known.is_holder_confirmed:
         return known.held_by
-    return "" if known.lacks_holder else None
+    if known.lacks_holder:
+        return ""
+    return None
 
 
 def name_type(row: FamilyRow, links: Links) -> str:
