@@ -267,6 +267,7 @@ routes:
     - {names: case, may: officers, sends: {does: sign}}
     - {names: case, may: officers, sends: {does: send-back, opinion: x}}
     - {names: case, may: officers, sends: {does: withdraw}}
+  POST /work/signing: {names: case, may: officers, sends: {proposal: "{number} x"}}
   GET /cases/{number}/erasures: {names: case, may: officers}
   POST /cases/{number}/erasures:
     - {names: case, may: officers, sends: {reason: x}}

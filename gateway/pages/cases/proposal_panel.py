@@ -74,8 +74,12 @@ def restore_texts(file: CaseFile) -> FormData:
 
 def list_returns(signing: SigningView, translate: Catalogue) -> list[Step]:
     """Return why earlier proposals were not signed, the newest first."""
-    endings = [_describe_ending(proposal, translate) for proposal in reversed(signing["earlier"])]
-    return [ending for ending in endings if ending]
+    endings = []
+    for proposal in reversed(signing["earlier"]):
+        ending = _describe_ending(proposal, translate)
+        if ending:
+            endings.append(ending)
+    return endings
 
 
 def list_steps(proposal: ProposalView, translate: Catalogue) -> list[Step]:
@@ -91,7 +95,9 @@ def _find_unsigned(file: CaseFile) -> ProposalView | None:
     if signing is None or signing["proposal"] or not signing["earlier"] or file["case"]["status"] == "closed":
         return None
     last = signing["earlier"][-1]
-    return None if last["outcome"] == "signed" else last
+    if last["outcome"] == "signed":
+        return None
+    return last
 
 
 def _describe_ending(proposal: ProposalView, translate: Catalogue) -> Step | None:

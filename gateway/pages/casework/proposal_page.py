@@ -92,13 +92,19 @@ async def _ask_for_note(page: Page, number: str, posted: FormData, error: Invali
 
 
 def _is_open(file: CaseFile, proposal_id: str) -> bool:
-    proposal = file["signing"]["proposal"] if "signing" in file else None
+    if "signing" not in file:
+        return False
+    proposal = file["signing"]["proposal"]
     return proposal is not None and proposal["id"] == proposal_id
 
 
 def _is_withdrawn(file: CaseFile, proposal_id: str) -> bool:
-    earlier = file["signing"]["earlier"] if "signing" in file else []
-    return any(proposal["id"] == proposal_id and proposal["outcome"] == "withdrawn" for proposal in earlier)
+    if "signing" not in file:
+        return False
+    for proposal in file["signing"]["earlier"]:
+        if proposal["id"] == proposal_id:
+            return proposal["outcome"] == "withdrawn"
+    return False
 
 
 async def _show_error(page: Page, file: CaseFile, posted: FormData, status: int, error: str) -> Response:

@@ -33,7 +33,7 @@ def list_entries(tx: Transaction, case: Case, inventory: Inventory) -> list[Inte
         return []
     accounts: list[str | None] = []
     for proposal in proposals:
-        accounts += [proposal.proposed_by, proposal.reviewed_by, proposal.ended_by]
+        accounts += proposal.list_accounts()
     people = load_people(tx, filter(None, accounts))
     entries: list[InternalEntry] = []
     for proposal in proposals:
@@ -72,10 +72,9 @@ def _describe_result(decision: Decision) -> ProposedResult:
 
 
 def _describe_opinions(proposal: Proposal, people: Mapping[str, Person]) -> Iterator[InternalEntry]:
-    content = proposal.content
     if proposal.reviewed_by and proposal.reviewed_at:
-        opinion = content.review_note if content else None
-        yield _make_entry("proposal-passed", proposal.reviewed_at, people.get(proposal.reviewed_by), opinion)
+        reviewer = people.get(proposal.reviewed_by)
+        yield _make_entry("proposal-passed", proposal.reviewed_at, reviewer, proposal.review_note)
     if proposal.outcome is None or proposal.ended_at is None:
         return
     if proposal.outcome == "void":
@@ -84,8 +83,8 @@ def _describe_opinions(proposal: Proposal, people: Mapping[str, Person]) -> Iter
         entry["about"] = proposal.cause
         yield entry
     else:
-        opinion = content.end_note if content else None
-        yield _make_entry(_ENDINGS[proposal.outcome], proposal.ended_at, people.get(proposal.ended_by or ""), opinion)
+        person = people.get(proposal.ended_by or "")
+        yield _make_entry(_ENDINGS[proposal.outcome], proposal.ended_at, person, proposal.end_note)
 
 
 def _make_entry(kind: InternalKind, at: datetime, by: Person | None, opinion: str | None) -> InternalEntry:

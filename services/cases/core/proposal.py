@@ -34,10 +34,14 @@ class Term:
     """Set only if the last day counts from the day of issue."""
 
     def find_first_day(self, issued_on: date) -> str | None:
-        return issued_on.isoformat() if self.begins_at_issue else self.first
+        if self.begins_at_issue:
+            return issued_on.isoformat()
+        return self.first
 
     def find_last_day(self, issued_on: date) -> str | None:
-        return self.last if self.months is None else add_months(issued_on, self.months).isoformat()
+        if self.months is None:
+            return self.last
+        return add_months(issued_on, self.months).isoformat()
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,6 +114,17 @@ class Proposal:
     def is_signed_singly(self) -> bool:
         return self.action == "refuse" or self.content is None or bool(self.content.decision.warnings)
 
+    @property
+    def review_note(self) -> str | None:
+        return self.content.review_note if self.content else None
+
+    @property
+    def end_note(self) -> str | None:
+        return self.content.end_note if self.content else None
+
+    def list_accounts(self) -> list[str | None]:
+        return [self.proposed_by, self.reviewed_by, self.ended_by]
+
     def list_eligible(self, reviewers: Iterable[str], signers: Iterable[str]) -> list[str]:
         """Return those of the named people who may act now. Nobody acts twice, so the only one who could sign does not
         review."""
@@ -150,10 +165,12 @@ class ProposalRun:
 def list_still_confirmed(warnings: Iterable[str], confirmed: Collection[str]) -> list[str]:
     """Return those of today's warnings that were confirmed at the proposal. Some name a day of the result, which may
     count from the day of issue. `Decision.find_change` compares those days."""
-    known = {_drop_day(warning) for warning in confirmed}
+    known = set(map(_drop_day, confirmed))
     return [warning for warning in warnings if _drop_day(warning) in known]
 
 
 def _drop_day(warning: str) -> str:
     kind = warning.partition(":")[0]
-    return kind if kind in _NAME_DAY_OF_RESULT else warning
+    if kind in _NAME_DAY_OF_RESULT:
+        return kind
+    return warning

@@ -102,15 +102,17 @@ def _take_case(tx: Transaction, number: str) -> Case:
 
 def _begin(tx: Transaction, case: Case, action: Literal["approve", "refuse"], content: Content) -> Proposal:
     needs_review = find_requirement(tx, case).needs_review
-    history = store.load_history(tx, case.number)
-    acceptors = {entry.actor_subject for entry in history if entry.event in _ACCEPTANCES}
+    excluded = {tx.actor.hand}
+    for entry in store.load_history(tx, case.number):
+        if entry.event in _ACCEPTANCES:
+            excluded.add(entry.actor_subject)
     return Proposal(
         id=str(uuid.uuid4()),
         number=case.number,
         action=action,
         needs_review=needs_review,
         waits_for=REVIEWER if needs_review else SIGNER,
-        excluded=sorted({tx.actor.hand, *acceptors}),
+        excluded=sorted(excluded),
         sequence=case.sequence,
         proposed_by=tx.actor.hand,
         proposed_at=tx.now,

@@ -24,16 +24,23 @@ def describe_signing(tx: Transaction, case: Case) -> SigningView | None:
     if not (requirement.needs_signature or case.is_proposed):
         return None
     proposals = proposal_store.list_of_case(tx, case.number)
-    waiting = next((proposal for proposal in proposals if proposal.outcome is None), None)
-    eligible = waiting_level.list_eligible(tx, case, waiting) if waiting else []
+    eligible: list[str] = []
+    if proposals and proposals[-1].outcome is None:
+        eligible = waiting_level.list_eligible(tx, case, proposals[-1])
     presenter = ProposalPresenter(tx, proposals, eligible)
-    return SigningView(
+    view = SigningView(
         is_required=requirement.needs_signature,
         needs_review=requirement.needs_review,
-        proposal=presenter.describe(case, waiting) if waiting else None,
+        proposal=None,
         eligible=[presenter.names.get(account) for account in eligible],
-        earlier=[presenter.describe(case, proposal) for proposal in proposals if proposal is not waiting],
+        earlier=[],
     )
+    for proposal in proposals:
+        if proposal.outcome is None:
+            view["proposal"] = presenter.describe(case, proposal)
+        else:
+            view["earlier"].append(presenter.describe(case, proposal))
+    return view
 
 
 def list_proposals_to_sign(tx: Transaction) -> ProposalsToSign:
@@ -43,18 +50,20 @@ def list_proposals_to_sign(tx: Transaction) -> ProposalsToSign:
     together: list[tuple[Proposal, Case]] = []
     single: list[tuple[Proposal, Case]] = []
     for proposal, case in proposal_store.list_awaiting_signature(tx):
-        if access.is_eligible(tx, case, proposal):
-            group = single if proposal.is_signed_singly else together
-            group.append((proposal, case))
-    has_more = max(len(together), len(single)) > MAX_SIGNED_AT_ONCE
-    together = together[:MAX_SIGNED_AT_ONCE]
-    single = single[:MAX_SIGNED_AT_ONCE]
-    presenter = ProposalPresenter(tx, [proposal for proposal, _ in together + single])
-    access_log.log_officer_access(tx, [case for _, case in together + single])
-
-    def describe(proposal: Proposal, case: Case) -> ProposalToSign:
-        return ProposalToSign(case=case_view(tx, case), proposal=presenter.describe(case, proposal))
-
-    return ProposalsToSign(
-        items=[describe(*row) for row in together], single=[describe(*row) for row in single], has_more=has_more
-    )
+        if not access.is_eligible(tx, case, proposal):
+            continue
+        if proposal.is_signed_singly:
+            single.append((proposal, case))
+        else:
+            together.append((proposal, case))
+    listed = ProposalsToSign(items=[], single=[], has_more=max(len(together), len(single)) > MAX_SIGNED_AT_ONCE)
+    shown = together[:MAX_SIGNED_AT_ONCE] + single[:MAX_SIGNED_AT_ONCE]
+    presenter = ProposalPresenter(tx, [proposal for proposal, _ in shown])
+    access_log.log_officer_access(tx, [case for _, case in shown])
+    for proposal, case in shown:
+        row = ProposalToSign(case=case_view(tx, case), proposal=presenter.describe(case, proposal))
+        if proposal.is_signed_singly:
+            listed["single"].append(row)
+        else:
+            listed["items"].append(row)
+    return listed

@@ -28,7 +28,7 @@ class ProposalPresenter:
         self._tx = tx
         accounts: list[str | None] = list(others)
         for proposal in proposals:
-            accounts += [proposal.proposed_by, proposal.reviewed_by, proposal.ended_by]
+            accounts += proposal.list_accounts()
         self.names = assignable_officers.names_of(tx, accounts)
         self._earlier_cases = store.load_cases(tx.session, _list_earlier_cases(proposals))
 
@@ -39,7 +39,7 @@ class ProposalPresenter:
         view = ProposalView(
             id=proposal.id,
             action=proposal.action,
-            note=content.request.note if content else None,
+            note=None,
             needs_review=proposal.needs_review,
             waits_for=proposal.waits_for,
             proposed=self._describe_step(proposal.proposed_by, proposal.proposed_at, None),
@@ -47,17 +47,19 @@ class ProposalPresenter:
             ended=None,
             outcome=proposal.outcome,
             cause=proposal.cause,
-            decision=self._describe_decision(content) if content and is_open else None,
+            decision=None,
             may_pass=is_eligible and proposal.waits_for == REVIEWER,
             may_sign=is_eligible and proposal.waits_for == SIGNER,
             may_withdraw=is_open and access.may_withdraw(self._tx, case, proposal),
         )
+        if content:
+            view["note"] = content.request.note
+        if content and is_open:
+            view["decision"] = self._describe_decision(content)
         if proposal.reviewed_by and proposal.reviewed_at:
-            note = content.review_note if content else None
-            view["reviewed"] = self._describe_step(proposal.reviewed_by, proposal.reviewed_at, note)
+            view["reviewed"] = self._describe_step(proposal.reviewed_by, proposal.reviewed_at, proposal.review_note)
         if proposal.ended_by and proposal.ended_at:
-            note = content.end_note if content else None
-            view["ended"] = self._describe_step(proposal.ended_by, proposal.ended_at, note)
+            view["ended"] = self._describe_step(proposal.ended_by, proposal.ended_at, proposal.end_note)
         return view
 
     def _describe_step(self, account: str, at: datetime, note: str | None) -> ProposalStep:

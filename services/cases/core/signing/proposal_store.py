@@ -53,7 +53,9 @@ def save(session: Session, cipher: DataCipher, proposal: Proposal) -> None:
 
 def load_open(tx: Transaction, number: str) -> Proposal | None:
     row = tx.session.execute(_OPEN, {"number": number}).one_or_none()
-    return None if row is None else _read(tx, row)
+    if row is None:
+        return None
+    return _read(tx, row)
 
 
 def list_of_case(tx: Transaction, number: str) -> list[Proposal]:

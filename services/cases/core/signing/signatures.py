@@ -11,9 +11,9 @@ from services.cases.rules.workflow.case import Change
 
 
 def add_signatures(tx: Transaction, decision: Change, grounds: Grounds) -> Grounds:
-    proposal = tx.proposal.saved if tx.proposal else None
-    if proposal is None:
+    if tx.proposal is None or tx.proposal.saved is None:
         return grounds
+    proposal = tx.proposal.saved
     signatures = [Signature(SigningRole.PROPOSED, proposal.proposed_by, time_view(proposal.proposed_at))]
     if proposal.reviewed_by and proposal.reviewed_at:
         signatures.append(Signature(SigningRole.REVIEWED, proposal.reviewed_by, time_view(proposal.reviewed_at)))

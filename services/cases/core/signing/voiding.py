@@ -19,7 +19,9 @@ def follow_change(tx: Transaction, change: Change) -> None:
 
 def void(tx: Transaction, case: Case, cause: Cause) -> None:
     """Do nothing if the case has no open proposal. A case that nobody has is in its department's worklist again."""
-    proposal = proposal_store.load_open(tx, case.number) if case.is_proposed else None
+    if not case.is_proposed:
+        return
+    proposal = proposal_store.load_open(tx, case.number)
     if proposal is None:
         return
     ended = replace(proposal.end("void", tx.actor.hand, tx.now), cause=cause)

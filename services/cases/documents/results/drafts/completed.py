@@ -35,29 +35,34 @@ def describe_decision(tx: Transaction, change: Change, draft: Draft, warnings: S
     """Call this before the result is saved, which adds numbers and moves the office's file."""
     basis = draft.basis
     files = attachments.list_of_case(tx.session, tx.ciphers.files, basis.case.number)
-    pending = result_file.pending_in(files) if basis.decision == "approved" else []
-    file = pending[-1] if pending else None
-    printed = _print(tx, change, draft, file)
+    pending = result_file.pending_in(files)
+    file = None
+    if pending and basis.decision == "approved":
+        file = ProposedFile(id=pending[-1].id, name=pending[-1].name)
+        draft = replace(draft, result=replace(draft.result, file_sha256=pending[-1].sha256))
+    printed = _print(tx, change, draft)
     photo = photos.find_draft_photo(files, draft.result, basis.item)
-    # The id of a file stands for its bytes. Its hash would change when the check strips a picture's metadata.
-    handed_in = sorted((each.id, each.document) for each in files if each.status in HANDED_IN and not each.is_unsent)
     return Decision(
         printed=printed,
         term=_find_term(tx, draft),
         digest=_hash(
             [printed, photo, draft.content.fields, draft.content.reason, basis.found.form, _list_ended(draft)]
         ),
-        files_digest=_hash(handed_in),
+        files_digest=_hash_files(files),
         warnings=list(dict.fromkeys(warnings)),
         numbered=_list_numbered(draft),
         photo=photo,
-        file=ProposedFile(id=file.id, name=file.name) if file else None,
+        file=file,
     )
 
 
-def _print(tx: Transaction, change: Change, draft: Draft, file: Attachment | None) -> dict[str, Any]:
-    item = draft.basis.item
-    result = replace(draft.result, file_sha256=file.sha256 if file else None)
+def _hash_files(files: Sequence[Attachment]) -> str:
+    """The id of a file stands for its bytes. Its hash would change when the check strips a picture's metadata."""
+    return _hash(sorted((file.id, file.document) for file in files if file.status in HANDED_IN and not file.is_unsent))
+
+
+def _print(tx: Transaction, change: Change, draft: Draft) -> dict[str, Any]:
+    item, result = draft.basis.item, draft.result
     content = replace(
         draft.content,
         collection=change.case.collection,
@@ -101,8 +106,11 @@ def _list_numbered(draft: Draft) -> list[dict[str, str]]:
     basis = draft.basis
     if basis.decision != "approved":
         return []
-    names = [name for name, field in basis.plan.granted.items() if NUMBER in field and name not in draft.own]
-    return [label_of(basis.item.description, name) for name in names]
+    labels = []
+    for name, field in basis.plan.granted.items():
+        if NUMBER in field and name not in draft.own:
+            labels.append(label_of(basis.item.description, name))
+    return labels
 
 
 def _hash(values: object) -> str:
