@@ -22,7 +22,8 @@ from onehall.contracts import typed
 
 router = Router(prefix="/work")
 
-_OUTCOMES: Final = ("signed", "void", "single", "gone")
+_OUTCOMES: Final = ("void", "single", "gone", "signed")
+"""What was not issued comes first, because twenty numbers fill a phone's screen."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -37,7 +37,7 @@ def test_the_next_page_says_which_were_issued_and_which_not() -> None:
     response = gateway.post(URL, data={"proposal": [f"{NUMBER} p-1", f"{OTHER} p-2"]})
     assert rpc.of("cases.sign_proposals")[0][0] == [{"number": NUMBER, "id": "p-1"}, {"number": OTHER, "id": "p-2"}]
     page = gateway.get(response.headers["location"]).text
-    signed, void = page.partition("Signed and issued (1)")[2].split("Not issued")
+    void, signed = page.partition("Not issued")[2].split("Signed and issued (1)")
     assert NUMBER in signed
     assert OTHER not in signed
     assert OTHER in void
