@@ -155,6 +155,9 @@ def _is_entered(control: Tag) -> bool:
     # this tick signs the answers above it, which may have changed
     if "data-for-answers" in control.attributes:
         return False
+    # the file may have come with this very request, so the form that was sent had no tick for it
+    if "data-uploaded" in control.attributes:
+        return False
     # at the counter, the next person sees the screen, and a card reader would add their ID number to the wrong one
     return not (control.is_disabled or "data-confidential" in control.attributes)
 

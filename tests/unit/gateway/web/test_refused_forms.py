@@ -135,7 +135,7 @@ def list_lost_fields(html: str, form: dict[str, str], fields: list[Field]) -> li
         assert not before.is_confidential or form[SOURCE].startswith("counter/")
         if before.is_secret:
             assert after.value == before.value, f"{form[SOURCE]} shows a secret again"
-        elif "data-for-answers" in before.attributes:
+        elif before.attributes.keys() & {"data-for-answers", "data-uploaded"}:
             assert after.value == before.value, f"{form[SOURCE]} confirms answers that may have changed"
         elif before.kind == "checkbox":
             if (after.value is not None) != ((before.name, before.attributes.get("value", "on")) in entries):
@@ -209,6 +209,11 @@ def test_the_statement_under_a_form_is_never_ticked_for_its_signer() -> None:
 def test_a_button_of_another_form_unticks_nothing() -> None:
     page = row('<input type="checkbox" name="agreed" value="1" checked>')
     assert refuse(page, [("remove", "7")]) == page
+
+
+def test_a_picture_that_came_with_the_refused_form_stays_ticked() -> None:
+    page = row('<input type="checkbox" name="picture" value="new" checked data-uploaded>')
+    assert 'value="new" checked' in refuse(page, [("note", "typed")])
 
 
 def test_a_saved_form_shows_what_is_stored() -> None:
