@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from chassis.domain.responses.result_drafts import ResultDraft
+from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, ResultDraft
 from cli.common.i18n import current_language
 from gateway.printing import specimens
 from onehall.contracts.actors import IN_PERSON, Actor
@@ -105,8 +105,19 @@ def fill_in_draft(draft: ResultDraft) -> dict[str, Any]:
     if draft["asks"]["concerned"] == "required" and not draft["proposed"]["concerned"]:
         edits["concerns_nobody"] = True
     if "subject" in draft and draft["asks"]["granted_line"] != "no":
-        edits["granted_line"] = draft["subject"]["words"] or draft["item_name"]["zh-Hans"]
+        edits["granted_line"] = _state_subject(draft)
     return edits
+
+
+def fill_in_particulars(draft: ResultDraft) -> dict[str, str]:
+    """A licence of a family states its subject among its own fields."""
+    if "subject" in draft and draft["asks"]["granted_line"] == "no":
+        return {LICENCE_PARTICULARS: _state_subject(draft)}
+    return {}
+
+
+def _state_subject(draft: ResultDraft) -> str:
+    return draft["subject"]["words"] or draft["item_name"]["zh-Hans"]
 
 
 def _invent_credit_code(person: Person) -> str:

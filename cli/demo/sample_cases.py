@@ -21,7 +21,15 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
-from cli.demo.sample_applications import PHOTO, Person, draw_specimen, fill_in, fill_in_draft, fill_in_granted
+from cli.demo.sample_applications import (
+    PHOTO,
+    Person,
+    draw_specimen,
+    fill_in,
+    fill_in_draft,
+    fill_in_granted,
+    fill_in_particulars,
+)
 from gateway.printing.specimens import draw_portrait
 from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions
@@ -190,7 +198,8 @@ class Casework:
     def approve_draft(self, case: SampleCase) -> None:
         """The officer reads the draft of the result with its notes, and answers what it asks."""
         draft = get_result_draft(replace(self._tx, actor=case.officer), case.number)
-        self.act(case.officer, case, "approve", result=fill_in_draft(draft), confirmed=draft["notes"])
+        granted = fill_in_particulars(draft)
+        self.act(case.officer, case, "approve", result=fill_in_draft(draft), granted=granted, confirmed=draft["notes"])
 
     def inform(self, case: SampleCase) -> None:
         """Save that the applicant knows of the decision or the request. Invented people never read their inbox, so
