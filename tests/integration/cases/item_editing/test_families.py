@@ -263,6 +263,6 @@ def test_under_a_signing_rule_only_a_signer_confirms_that_a_service_grants_nothi
         city.call("confirm_family", rows, {}, actor=SUPERVISOR)
     assert list_rows(city, "proposed", "集体合同") == rows
 
-    city.call("confirm_family", list_rows(city, "proposed", "养蜂"), {}, actor=SUPERVISOR)
+    city.call("confirm_family", list_rows(city, "proposed", "养蜂"), {"held_by": "person"}, actor=SUPERVISOR)
     city.call("confirm_family", rows, {}, actor=signer)
     assert list_rows(city, "confirmed", "集体合同")
