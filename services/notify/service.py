@@ -152,6 +152,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_work_inherited(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_inherited_work(session, envelope)
 
+    @on_event("work.offer-list-to-sign")
+    def on_offer_list_to_sign(self, session: Session, envelope: Envelope) -> None:
+        staff.notify_of_offer_list(session, envelope)
+
     @on_event("work.signing-rule-eased")
     def on_signing_rule_eased(self, session: Session, envelope: Envelope) -> None:
         staff.notify_signer(session, envelope)

@@ -129,6 +129,7 @@ from onehall.contracts.events.messages import (
 )
 from onehall.contracts.events.proposals import (
     ConfirmationWanted,
+    OfferListToSign,
     ProposalReturned,
     ProposalUrgent,
     ProposalVoid,
@@ -285,6 +286,7 @@ EVENTS: tuple[type[Event], ...] = (
     SignatureWanted,
     SignerLacking,
     SigningRuleEased,
+    OfferListToSign,
     WorkAppointmentOff,
     ItemChanged,
     ItemReviewEnded,
@@ -497,6 +499,7 @@ __all__ = [
     "MessageReceived",
     "MessageReferred",
     "MessageWaiting",
+    "OfferListToSign",
     "OfferMade",
     "OpinionEnded",
     "OpinionGiven",

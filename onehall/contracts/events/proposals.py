@@ -66,3 +66,21 @@ class SigningRuleEased(Event):
     @property
     def subject(self) -> str:
         return self.notice
+
+
+@dataclass(frozen=True, slots=True)
+class OfferListToSign(Event):
+    """A list of offers for the `item` waits for the approval of a signer. `account` is one of them."""
+
+    type = "work.offer-list-to-sign"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+    item: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice

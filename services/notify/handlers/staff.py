@@ -8,6 +8,7 @@ from onehall.contracts.events import (
     GuardianshipToCheck,
     ItemReviewEnded,
     ItemReviewWanted,
+    OfferListToSign,
     SigningRuleEased,
     WorkShared,
 )
@@ -46,3 +47,9 @@ def notify_second_clerk(session: Session, envelope: Envelope) -> None:
 def notify_signer(session: Session, envelope: Envelope) -> None:
     event = require_event(envelope, SigningRuleEased)
     store.add_notification(session, Notice(envelope.id, envelope.type, event.account, envelope.time), DEFAULT_CHANNELS)
+
+
+def notify_of_offer_list(session: Session, envelope: Envelope) -> None:
+    event = require_event(envelope, OfferListToSign)
+    notice = Notice(envelope.id, envelope.type, event.account, envelope.time, item=event.item)
+    store.add_notification(session, notice, DEFAULT_CHANNELS)

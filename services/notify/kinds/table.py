@@ -402,6 +402,7 @@ TO_STAFF: Final = _by_name(
          at_night=AtNight.WAITS),
     Kind("work.copies-remain", ACTION, Audience.SUPERVISORS, pages.CASE, fields.CASE, Reference.CASE,
          superseded_by=("work.copies-remain",)),
+    Kind("work.offer-list-to-sign", WORK, Audience.OFFICER, pages.OFFER_LISTS, fields.ITEM, Reference.NOTHING),
     Kind("work.signing-rule-eased", ACTION, Audience.OFFICER, pages.SIGNING_RULE, fields.LINK, Reference.NOTHING,
          at_night=AtNight.WAITS),
     Kind("work.staff-added", ACTION, Audience.SUPERVISORS, pages.NEW_STAFF, fields.LINK, Reference.NOTHING,

@@ -183,6 +183,7 @@ short-subjects:
   mandate.offered: Act for somebody?
   work.guardianship-to-check: Guardian to check
   work.staff-added: Accounts to check
+  work.offer-list-to-sign: List to approve
   work.signing-rule-eased: Signing rule changed
   work.unstaffed: Service lacks staff
   work.unstaffed-further: Service lacks staff
@@ -438,6 +439,13 @@ events:
       Somebody has been given a role in your department, or an operator has corrected or reset an account, or issued its invitation again.
 
       Please check the list. If somebody on it does not work here, or did not ask for the change, tell an auditor and have the account disabled.
+
+  work.offer-list-to-sign:
+    subject: "Please review a list of offers: {{ item }}"
+    body: |
+      A colleague has uploaded a list of people who are entitled to "{{ item }}". A signer must approve it before they get their offers.
+
+      If there are several signers, one of you is enough.
 
   work.signing-rule-eased:
     subject: "Your office's rule for signatures has changed"

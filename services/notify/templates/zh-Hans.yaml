@@ -289,6 +289,13 @@ events:
 
       请核对名单。如发现不是本部门人员，或本人并未申请变更，请告知审计人员，并要求停用该账号。
 
+  work.offer-list-to-sign:
+    subject: "请审核免申即享名单：{{ item }}"
+    body: |
+      一位同事上传了“{{ item }}”的免申即享名单，须经签发人批准后才会生效。
+
+      有多名签发人的，一人批准即可。
+
   work.signing-rule-eased:
     subject: "本单位的签发规则有变更"
     body: |

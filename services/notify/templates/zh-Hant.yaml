@@ -289,6 +289,13 @@ events:
 
       請核對名單。如發現不是本部門人員，或本人並未申請變更，請告知審計人員，並要求停用該帳戶。
 
+  work.offer-list-to-sign:
+    subject: "請審核免申即享名單：{{ item }}"
+    body: |
+      一位同事上傳了「{{ item }}」的免申即享名單，須經簽發人批准後才會生效。
+
+      有多名簽發人的，一人批准即可。
+
   work.signing-rule-eased:
     subject: "本單位的簽發規則有變更"
     body: |

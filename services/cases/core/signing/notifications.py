@@ -8,6 +8,7 @@ from collections.abc import Collection
 from chassis.messaging import outbox
 from onehall.contracts.events import (
     ConfirmationWanted,
+    OfferListToSign,
     ProposalReturned,
     ProposalUrgent,
     ProposalVoid,
@@ -48,6 +49,13 @@ def ask_to_confirm(tx: Transaction, case: Case, signers: Collection[str]) -> Non
     """Notify the signers of a colleague's request to take a decision back (`second_officer`)."""
     for account in sorted(signers):
         _add(tx, ConfirmationWanted, case, account)
+
+
+def ask_to_approve_list(tx: Transaction, item: str, signers: Collection[str]) -> None:
+    """The actor has uploaded the list of offers, so they cannot approve it."""
+    for account in sorted(signers):
+        if account != tx.actor.subject:
+            outbox.add(tx.session, OfferListToSign(str(uuid.uuid4()), account, item), sequence=1, actor=tx.actor)
 
 
 def warn_of_easing(tx: Transaction, signers: Collection[str]) -> None:

@@ -31,6 +31,8 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.draft_access import require_id
 from services.cases.core.offers import list_store, store, unread_store
 from services.cases.core.offers.domain import Entitlement, OfferList
+from services.cases.core.signing.notifications import ask_to_approve_list
+from services.cases.core.signing.requirement import find_service_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import money_format
 from services.cases.documents.results.money_format import list_amounts
@@ -70,6 +72,8 @@ def save_offer_rows(tx: Transaction, new: ReviewedList, rows: Sequence[MatchedRo
         raise InvalidInput([field_error("/rows", "maxItems", saved.row_count)])
     if count == saved.row_count:
         saved = replace(saved, status="in-review")
+        requirement = find_service_requirement(tx, tx.catalogue.get(saved.item))
+        ask_to_approve_list(tx, saved.item, requirement.signers)
         if "sheet_review" in new:
             list_store.save_sheet_review(tx.session, saved.id, new["sheet_review"])
     list_store.update(tx.session, saved)

@@ -598,6 +598,16 @@ def test_under_a_signing_rule_a_signer_approves_the_list_and_only_referred_cases
     assert SIGNATURE in refused.value.args
 
 
+def test_the_signers_are_asked_to_approve_a_list_but_not_its_uploader(city):
+    asked = "SELECT body::jsonb #>> '{data,account}' FROM outbox WHERE body LIKE '%work.offer-list-to-sign%'"
+    set_rule(city.database, signers=[SUPERVISOR, EDITOR])
+    before = city.sql(asked)
+
+    city.upload(Person(city))
+
+    assert sorted(city.sql(asked)) == sorted([*before, SUPERVISOR.subject])
+
+
 def test_a_colleague_approves_the_list_of_the_only_signer(city):
     set_rule(city.database, signers=[EDITOR])
     ann = Person(city)
