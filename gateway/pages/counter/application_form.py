@@ -178,7 +178,7 @@ async def _show_new_documents(
 ) -> Response | None:
     """Save the form and show it again if its answers ask for documents that the clerk could not tick yet."""
     rules = conditional_documents.unresolved(item)
-    shown = text_in(posted, "_documents").split()
+    shown = [*text_in(posted, "_documents").split(), *_ticks_in(posted).seen]
     if "_documents" not in posted or all(each.code in shown for each in Form.of(rules).documents_for(form.content)):
         return None
     try:
@@ -397,6 +397,7 @@ def _page(
     item, found, translate = opened.item, opened.found["documents"], page.translate
     if held_licence.is_in(item):
         form = form.with_choices_of(opened.form, held_licence.QUESTION)
+    rules = conditional_documents.unresolved(item)
     documents = described(item, found, page, errors=at)
     lacking = [each for each in documents if not each["is_handed_in"]]
     visible = [field for section in form.sections for field in section.fields if field.is_asked]
@@ -409,6 +410,7 @@ def _page(
         draft=opened.draft,
         url=opened.address,
         documents=documents,
+        unchosen=conditional_documents.list_unchosen(Form.of(rules), opened.draft["form"]),
         document_offers=describe_offers(page, opened.found, at),
         papers=[each for each in lacking if not each["is_printed"]],
         photo=next((each for each in lacking if each["is_printed"] and each["is_required"]), None),

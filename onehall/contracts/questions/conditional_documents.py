@@ -47,7 +47,7 @@ def resolve(item: dict[str, Any], answers: Mapping[str, Any], also: Collection[s
     if item.get("result", {}).get("photo_is_added"):
         # The approval may need it, whatever the answers are.
         also = {*also, item["result"]["photo"]}
-    also = {*also, *_list_unchosen(form, answers)}
+    also = {*also, *list_unchosen(form, answers)}
     applicable = {each.code: each.described for each in form.documents_for(answers)}
     others = [
         each.described | {"required": False, "may_be_declared": False}
@@ -70,7 +70,7 @@ def all_documents(resolved: Mapping[str, Any]) -> list[dict[str, Any]]:
     return [*resolved.get("documents", ()), *resolved.get("other_documents", ())]
 
 
-def _list_unchosen(form: Form, answers: Mapping[str, Any]) -> list[str]:
+def list_unchosen(form: Form, answers: Mapping[str, Any]) -> list[str]:
     """Return the alternatives among which nobody has chosen. A client that does not know the question uploads any."""
     unanswered = set()
     for name, question in form.questions.items():
