@@ -1,6 +1,6 @@
 # One image, several commands: `python -m gateway`, `python -m services.cases`, `python -m chassis.relay cases`,
 # `python -m chassis.migrate`, `onehall`. `make pin` pins the base by digest.
-ARG BASE=python:3.13-slim-trixie
+ARG BASE=python:3.14-slim-trixie
 
 FROM ${BASE} AS system
 # The root of a mirror that has debian/ and debian-security/

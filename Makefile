@@ -8,7 +8,7 @@
 #   make test ARGS="-k inbox -x"   every test that these arguments choose, slow ones included
 #   make test-long RESUME=1        leave out the files that this command has passed on this commit
 
-PYTHON ?= python3
+PYTHON ?= python$(file < .python-version)
 ARGS ?=
 
 BIN := .venv/bin

@@ -91,7 +91,7 @@ async def _answered_promptly(actions: Mapping[str, Action], rates: Mapping[str, 
         sent_at = time.monotonic()
         try:
             await action(number)
-        except (TimeoutError, httpx2.TimeoutException):
+        except TimeoutError, httpx2.TimeoutException:
             return False
         except (UnexpectedResponse, httpx2.HTTPStatusError) as error:
             if "503" not in str(error):

@@ -57,7 +57,7 @@ def _deadline(deadline_file: str) -> float:
     try:
         with open(deadline_file, "rb") as file:
             return float(file.read())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         deadline = time.monotonic() + START_SECONDS
         _write(deadline_file, deadline)
         return deadline

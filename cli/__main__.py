@@ -162,7 +162,7 @@ def dispatch() -> None:
         _fail(_describe_unknown_command(error))
     except click.ClickException as error:
         _fail(error.format_message())
-    except (click.Abort, KeyboardInterrupt):
+    except click.Abort, KeyboardInterrupt:
         _fail("stopped")
     except Exception as error:
         # imported here, because it loads the database's driver, which the help does not need

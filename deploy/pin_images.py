@@ -41,7 +41,7 @@ def fetch_digest(tag: str) -> str:
         raise DigestUnavailable(f"{tag}: no answer within {_SECONDS} s") from None
     except subprocess.CalledProcessError as error:
         raise DigestUnavailable(f"{tag}: {error.stderr.strip()}") from None
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         raise DigestUnavailable(f"{tag}: docker has answered without a digest") from None
     if not _DIGEST.fullmatch(found):
         raise DigestUnavailable(f"{tag}: {found} is no digest")

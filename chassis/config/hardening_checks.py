@@ -131,7 +131,7 @@ def _bucket_in(options: str) -> str:
     try:
         parsed = json.loads(options)
         return str(parsed.get("endpoint_url") or parsed["client_kwargs"]["endpoint_url"])
-    except (ValueError, AttributeError, KeyError, TypeError):
+    except ValueError, AttributeError, KeyError, TypeError:
         return ""
 
 

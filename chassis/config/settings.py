@@ -7,7 +7,7 @@ import os
 import re
 import sys
 from functools import cached_property
-from typing import Annotated, Literal, TypeVar
+from typing import Annotated, Literal
 from urllib.parse import unquote, urlsplit
 
 from pydantic import AfterValidator, Field, SecretStr, ValidationError
@@ -166,10 +166,8 @@ def variables_of(settings: type[BaseSettings]) -> frozenset[str]:
 _HOST = r"\[[0-9a-fA-F:.]+\]|[^@:/?\s]*"
 _DATABASE = re.compile(rf"postgresql(?:\+psycopg2)?://(?:.*@)?(?:{_HOST})(?::[0-9]{{1,5}})?(?:[/?]\S*)?")
 
-SettingsT = TypeVar("SettingsT", bound=BaseSettings)
 
-
-def load(settings_class: type[SettingsT]) -> SettingsT:
+def load[SettingsT: BaseSettings](settings_class: type[SettingsT]) -> SettingsT:
     """Read the settings from the environment. If some are missing or wrong, end the process with one line that names
     all of them."""
     try:

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import KW_ONLY, dataclass
 from datetime import timedelta
 from enum import Enum
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 
 class Action(Enum):
@@ -92,8 +92,8 @@ class InClear(Enum):
     FREE_TEXT = "whatever somebody has typed"
 
 
-Declaration: TypeAlias = Personal | PartOf | Unowned | NotPersonal
-Tables: TypeAlias = Mapping[str, Declaration | tuple[Personal | PartOf | Unowned, ...]]
+type Declaration = Personal | PartOf | Unowned | NotPersonal
+type Tables = Mapping[str, Declaration | tuple[Personal | PartOf | Unowned, ...]]
 
 WITH_ACCOUNT: Final = Keep("until its owner removes it, or closes the account")
 

@@ -13,13 +13,11 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 import psycopg2
 from psycopg2 import extensions
 from sqlalchemy import Executable
-
-Statement = TypeVar("Statement", bound=Executable)
 
 READS = "read_"
 """The prefix in the names of prepared statements that only read. They need no transaction."""
@@ -36,7 +34,7 @@ doubt it matches."""
 WITH_NEXT = {"is_sent_with_next": True}
 
 
-def with_next(statement: Statement) -> Statement:
+def with_next[Statement: Executable](statement: Statement) -> Statement:
     """Mark an SQL statement, so that it is not sent at once, but together with the next one of its transaction. It then
     has no result."""
     return statement.execution_options(**WITH_NEXT)

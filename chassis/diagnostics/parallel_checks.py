@@ -6,15 +6,11 @@ import queue
 import threading
 import time
 from collections.abc import Callable, Mapping
-from typing import TypeVar
-
-K = TypeVar("K")
-T = TypeVar("T")
 
 TIMEOUT_SECONDS = 8.0
 
 
-def run_all(checks: Mapping[K, Callable[[], T]], seconds: float = TIMEOUT_SECONDS) -> dict[K, T | Exception]:
+def run_all[K, T](checks: Mapping[K, Callable[[], T]], seconds: float = TIMEOUT_SECONDS) -> dict[K, T | Exception]:
     """Call all functions in parallel, and return the result or the error of each by its key. If a function has not
     returned after `seconds`, its error is a `TimeoutError`."""
     results: queue.SimpleQueue[tuple[K, T | Exception]] = queue.SimpleQueue()

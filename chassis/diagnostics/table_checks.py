@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final
 
 from sqlalchemy import text
 
@@ -25,7 +25,6 @@ from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 
 log = logging.getLogger(__name__)
 
-T = TypeVar("T")
 
 RPC_SECONDS: Final = 4.0
 """How long all checks of one RPC may take together. The gateway waits a second longer."""
@@ -49,7 +48,7 @@ class Check:
     unseen: Finding = STORED_UNSEEN
 
 
-def read(database: Database, query: Callable[[Session], T], timeout_seconds: float) -> T:
+def read[T](database: Database, query: Callable[[Session], T], timeout_seconds: float) -> T:
     """Run a query in a transaction of its own, in which PostgreSQL cancels each statement that takes too long."""
     with database.transaction() as session:
         # a locked table must leave time for the checks that do not read it
@@ -67,7 +66,7 @@ class Inspection:
         self._database = database
         self._deadline = time.monotonic() + RPC_SECONDS
 
-    def read(self, query: Callable[[Session], T]) -> T | None:
+    def read[T](self, query: Callable[[Session], T]) -> T | None:
         """Return None if the query fails, or if the time is over."""
         seconds_left = self._deadline - time.monotonic()
         if seconds_left <= 0:

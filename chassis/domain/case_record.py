@@ -2,10 +2,7 @@
 so they are public: within a `SCHEMA_VERSION`, only add to them."""
 
 from datetime import datetime
-from typing import Annotated, Any, Final, Literal, NotRequired
-
-# pydantic cannot read the class of Python 3.11
-from typing_extensions import TypedDict
+from typing import Annotated, Any, Final, Literal, NotRequired, TypedDict
 
 from chassis.domain.responses.erasures import ErasurePlace
 from chassis.domain.responses.form_prints import FormPrint

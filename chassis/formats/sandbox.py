@@ -76,7 +76,7 @@ def enter() -> list[str]:
         try:
             restrict()
         # the library for Landlock raises `ValueError` if it also cannot parse the kernel's version
-        except (OSError, ValueError):
+        except OSError, ValueError:
             missing.append(feature)
     return missing
 

@@ -163,7 +163,7 @@ def _response(task: Task, arguments: list[Any]) -> bytes:
         return _REFUSED + b" " + error.reason.encode()
     except MemoryError:
         return _REFUSED + b" image-size"
-    except (OSError, ValueError, SyntaxError, EOFError):
+    except OSError, ValueError, SyntaxError, EOFError:
         return _REFUSED + b" broken"
     return _SAME if result is None else _MADE + b"\n" + result
 

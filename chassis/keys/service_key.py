@@ -77,7 +77,7 @@ def _run_when_reachable(service: KeyService, step: Callable[[Session], None]) ->
         try:
             with database.transaction() as session:
                 step(session)
-        except (ServiceUnavailable, ProgrammingError):
+        except ServiceUnavailable, ProgrammingError:
             return False
         finally:
             database.dispose()

@@ -8,14 +8,11 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
-from typing import Generic, TypeVar
 
 import httpx2
 
 from chassis.net.ca_bundle import authorities
 from onehall.contracts.proxies import proxy_for
-
-TransportT = TypeVar("TransportT")
 
 log = logging.getLogger(__name__)
 
@@ -25,7 +22,7 @@ _UNSUPPORTED_PROXY = (
 )
 
 
-class _Transports(Generic[TransportT]):
+class _Transports[TransportT]:
     """Keeps one HTTP transport for each proxy. A transport is made when it is first needed, so an unusable proxy does
     no harm until then."""
 

@@ -9,15 +9,13 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
-from typing import Any, TypeVar
+from typing import Any
 
 import pika
 from pika.exceptions import AMQPConnectionError
 
 from chassis.net.pika_url import parse_amqp_uri
 from chassis.relay.batch_publish import Connection
-
-T = TypeVar("T")
 
 SHUTDOWN_SECONDS = 2.0
 
@@ -77,7 +75,7 @@ class EventLoop:
 
         self.connection.channel(on_open_callback=configure)
 
-    def in_database(self, work: Callable[..., T], *arguments: Any, then: Callable[[T], None]) -> None:
+    def in_database[T](self, work: Callable[..., T], *arguments: Any, then: Callable[[T], None]) -> None:
         """Run `work` in the database's thread, and then `then` on the event loop with its result. An error in either of
         them ends the loop."""
 
@@ -102,7 +100,7 @@ class EventLoop:
         elif self.connection.is_closed:
             self._ioloop.stop()
 
-    def _on_db_response(self, future: Future[T], then: Callable[[T], None]) -> None:
+    def _on_db_response[T](self, future: Future[T], then: Callable[[T], None]) -> None:
         error = future.exception()
         if error is not None:
             self.fail(error)

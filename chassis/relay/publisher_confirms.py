@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from collections import deque
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
 
 
-class Confirms(Generic[T]):
+class Confirms[T]:
     """The messages of one channel that the broker has not confirmed yet. A message is named by its delivery tag, which
     counts the messages of the channel from 1. The broker may confirm them in any order.
 

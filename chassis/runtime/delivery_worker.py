@@ -17,7 +17,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from chassis.db.database import Database, Session
 from chassis.db.postgres import error_code_of
@@ -50,11 +50,9 @@ _STALLED_SECONDS = 60.0
 """After how many seconds without polling for messages a process counts as unhealthy."""
 
 Clock = Callable[[], datetime]
-MessageT = TypeVar("MessageT")
-ResultT = TypeVar("ResultT")
 
 
-class DeliveryWorker(ABC, Generic[MessageT, ResultT]):
+class DeliveryWorker[MessageT, ResultT](ABC):
     """The base class of workers that send messages. In a loop, it writes the results of messages that were sent, takes
     those that are due from the database, and sends them.
 

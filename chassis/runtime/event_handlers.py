@@ -140,7 +140,7 @@ def _in_one_transaction(service: Any) -> Iterator[Session]:
     try:
         with service.database.transaction() as session:
             yield session
-    except (Exception, GreenletExit):
+    except Exception, GreenletExit:
         raise
     except BaseException as error:
         # Nameko would forget the message: it would never be acknowledged, and would occupy a slot for ever

@@ -15,7 +15,7 @@ import threading
 import time
 from collections.abc import Callable, Iterable
 from contextlib import suppress
-from typing import Any, TypeVar
+from typing import Any
 
 from amqp.basic_message import Message as AmqpMessage
 from amqp.exceptions import AccessRefused
@@ -35,7 +35,6 @@ from onehall.contracts.errors import ServiceError, ServiceUnavailable
 
 log = logging.getLogger(__name__)
 
-Method = TypeVar("Method", bound=Callable[..., Any])
 
 _REPLY_TIMEOUT_SECONDS = 15
 _STALLED_SECONDS = 120.0
@@ -235,7 +234,7 @@ class Rpc(nameko_rpc.Rpc):
             super().handle_message(body, message)
 
 
-def rpc(method: Method) -> Method:
+def rpc[Method: Callable[..., Any]](method: Method) -> Method:
     """Mark a method of a service that the gateway may call. Its parameters are checked at each call of the gateway
     (`gateway.rpc.methods`)."""
     marked: Method = Rpc.decorator(method)

@@ -7,18 +7,13 @@ from collections.abc import Callable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from functools import update_wrapper
-from typing import Concatenate, Generic, ParamSpec, TypeVar
+from typing import Concatenate
 
 from chassis.runtime.rpc import rpc
 
-Base = TypeVar("Base")
-Context = TypeVar("Context")
-Params = ParamSpec("Params")
-Result = TypeVar("Result")
-
 
 @dataclass(frozen=True)
-class RpcWith(Generic[Base, Context]):
+class RpcWith[Base, Context]:
     """Makes RPC methods that only pass a call on to a use case.
 
     `open` opens what the use cases of a service take first, such as a transaction. What the gateway has sent follows,
@@ -30,7 +25,7 @@ class RpcWith(Generic[Base, Context]):
 
     open: Callable[[Base], AbstractContextManager[Context]]
 
-    def __call__(
+    def __call__[**Params, Result](
         self, use_case: Callable[Concatenate[Context, Params], Result]
     ) -> Callable[Concatenate[Base, Params], Result]:
         def method(service: Base, /, *args: Params.args, **kwargs: Params.kwargs) -> Result:

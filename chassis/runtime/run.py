@@ -16,11 +16,9 @@ import signal
 import threading
 import warnings
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from chassis.util.startup_tuning import fast_imports
-
-T = TypeVar("T")
 
 MAX_WORKERS = 10
 HEARTBEAT_SECONDS = 10
@@ -93,7 +91,7 @@ def _wait_for_socket(descriptor: int, is_writing: bool, seconds: float) -> bool:
     return any(select.select([descriptor], [], [], seconds))
 
 
-def offload(function: Callable[..., T], *arguments: Any) -> T:
+def offload[T](function: Callable[..., T], *arguments: Any) -> T:
     """Run a function that needs much processor time in C code (argon2, image checks) in a real thread. So other
     greenlets keep running."""
     from eventlet import tpool

@@ -54,7 +54,7 @@ class ActorProvider(DependencyProvider):
         fields = worker_ctx.data.get("actor")
         try:
             return Actor.from_dict(fields) if fields else ANONYMOUS
-        except (KeyError, TypeError, AttributeError):
+        except KeyError, TypeError, AttributeError:
             # an exception here would end the process (Nameko). An anonymous caller may do only what everybody may
             log.warning("a call does not say in a readable way who makes it; it is handled as an anonymous call")
             return ANONYMOUS

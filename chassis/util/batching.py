@@ -8,15 +8,12 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Sequence
-from typing import Generic, TypeVar
 
 WINDOW_SECONDS = 0.1
 """For how many seconds work is collected after a batch was handed over."""
 
-WorkT = TypeVar("WorkT")
 
-
-class Batcher(Generic[WorkT]):
+class Batcher[WorkT]:
     """Hands over work to `handle`, in batches if there is much of it. A batch has at most `max_size` pieces of work, in
     the order of their arrival. `handle` must return before they are done. `spawn` runs a function in the background."""
 

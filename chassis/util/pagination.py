@@ -8,15 +8,13 @@ import binascii
 import json
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from onehall.contracts.errors import Fault, InvalidInput
 
 DEFAULT_LIMIT = 20
 MAX_LIMIT = 100
-
-T = TypeVar("T")
 
 
 def require_limit(limit: object) -> int:
@@ -84,11 +82,11 @@ def decode_time_and_id(cursor: object) -> tuple[datetime, str] | None:
         at, row_id = json.loads(key)
         return datetime.fromisoformat(at).astimezone(UTC), str(UUID(row_id))
     # `OverflowError` comes from a date before the year 1, and `RecursionError` from too many brackets
-    except (ValueError, TypeError, AttributeError, OverflowError, RecursionError):
+    except ValueError, TypeError, AttributeError, OverflowError, RecursionError:
         raise invalid_cursor() from None
 
 
-def page(rows: Sequence[T], limit: int, key: Callable[[T], str], view: Callable[[T], Any]) -> dict[str, Any]:
+def page[T](rows: Sequence[T], limit: int, key: Callable[[T], str], view: Callable[[T], Any]) -> dict[str, Any]:
     """Return one page of a list, as `{"items", "next"}`.
 
     `rows` must have been read with `limit + 1`: the extra row shows that there is a next page.

@@ -45,7 +45,7 @@ def _read_cached(folder: Path, name: str, inputs: bytes, compute: Callable[[], d
     messages: dict[str, str]
     try:
         messages = json.loads(cache.read_bytes())[digest]
-    except (OSError, ValueError, KeyError):
+    except OSError, ValueError, KeyError:
         # the cache is missing, half written, or of another content
         messages = compute()
         with suppress(OSError):

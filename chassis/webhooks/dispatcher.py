@@ -18,7 +18,6 @@ import time
 from collections import deque
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import TypeVar
 
 import psycopg2.errors
 
@@ -34,7 +33,6 @@ from chassis.webhooks.store import Delivery, Endpoint, WebhookStore
 
 log = logging.getLogger(__name__)
 
-T = TypeVar("T")
 
 MAX_PER_WEBHOOK = 8
 """How many requests may run at the same time for one webhook. If its last request failed, only one may run."""
@@ -162,7 +160,7 @@ class Dispatcher:
                 )
         return tuple(secrets)
 
-    async def _retry_while_disk_full(self, work: Callable[..., T], *arguments: object) -> T:
+    async def _retry_while_disk_full[T](self, work: Callable[..., T], *arguments: object) -> T:
         """Do work in the database. While its disk is full, wait and try again, and keep the events that have arrived.
 
         If the process stopped leading instead, these events would return to the broker, which counts that as a
@@ -183,7 +181,7 @@ class Dispatcher:
                 self.last_db_response = time.monotonic()
                 await asyncio.sleep(POLL_SECONDS)
 
-    async def _in_database(self, work: Callable[..., T], *arguments: object) -> T:
+    async def _in_database[T](self, work: Callable[..., T], *arguments: object) -> T:
         result = await asyncio.get_running_loop().run_in_executor(self._database, work, *arguments)
         dependency_health.mark_up(dependency_health.DATABASE)
         self.last_db_response = time.monotonic()

@@ -195,7 +195,7 @@ def _retry_after(headers: Sequence[tuple[bytes, bytes]], now: datetime) -> float
         return float(value[:9])
     try:
         date = parsedate_to_datetime(value).astimezone(UTC)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
     return max(0.0, (date - now).total_seconds())
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable
-from typing import TypeVar
 
 import click
 
@@ -31,7 +30,6 @@ from onehall.contracts.fuzzy_lookup import Spellings
 from services.cases.catalogue import cache
 from services.cases.city import commands, queries
 
-_Entry = TypeVar("_Entry", Department, Region)
 _DRY_RUN = click.option("--dry-run", is_flag=True, help="Only show what is affected.")
 _YES = click.option("--yes", is_flag=True, help="Do not ask at a terminal.")
 
@@ -81,7 +79,7 @@ def _read_source() -> CitySource:
         return queries.get_source(editing)
 
 
-def _find(entries: list[_Entry], spelling: str, option: str) -> _Entry:
+def _find[Entry: (Department, Region)](entries: list[Entry], spelling: str, option: str) -> Entry:
     spellings = Spellings(entries)
     if found := spellings.find(spelling):
         return found

@@ -21,5 +21,5 @@ def to_local_time(_: click.Context, option: click.Parameter, time: datetime | No
         return None
     try:
         return time.astimezone()
-    except (OverflowError, ValueError):
+    except OverflowError, ValueError:
         raise click.BadParameter(f"{time.date()} is out of range: name a day nearer to today", param=option) from None

@@ -35,8 +35,8 @@ def operator_actor() -> Actor:
     """
     try:
         login = os.environ.get("SUDO_USER") or getpass.getuser()
-    except (KeyError, OSError):
-        # a container's user may have no name, which raises a `KeyError` before Python 3.13
+    except OSError:
+        # a container's user may have no name
         login = str(os.getuid())
     return Actor(f"os:{login}", "onehall", COMMAND_LINE)
 

@@ -18,7 +18,7 @@ def pairs(_context: click.Context, _option: click.Parameter, given: tuple[str, .
         if value.startswith("@"):
             try:
                 value = Path(value[1:]).read_text().strip()
-            except (OSError, ValueError):
+            except OSError, ValueError:
                 raise click.BadParameter(f"the file {value[1:]} cannot be read") from None
         read[name] = value
     return read

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from typing import Final, TypeVar
+from typing import Final
 
 import click
 from psycopg2.errors import QueryCanceled
@@ -14,14 +14,12 @@ from cli.common.outage_messages import unavailable
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.departments.errors import BusError
 
-T = TypeVar("T")
-
 _TIMEOUT_SECONDS: Final = 600
 _RETRY_SECONDS: Final = 2.0
 _POLL_SECONDS: Final = 0.2
 
 
-def retry(goal: str, attempt: Callable[[], T]) -> T:
+def retry[T](goal: str, attempt: Callable[[], T]) -> T:
     """Repeat an idempotent step while the platform is busy or down. `goal` completes "cannot …" in an error."""
     return _retry(goal, attempt, time.monotonic() + _TIMEOUT_SECONDS)
 
@@ -34,7 +32,7 @@ def wait_for(goal: str, is_done: Callable[[], bool]) -> None:
         time.sleep(_POLL_SECONDS)
 
 
-def _retry(goal: str, attempt: Callable[[], T], deadline: float) -> T:
+def _retry[T](goal: str, attempt: Callable[[], T], deadline: float) -> T:
     last_reason = None
     while True:
         try:

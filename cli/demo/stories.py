@@ -19,7 +19,7 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urlsplit
 
 import httpx2
@@ -45,8 +45,6 @@ from cli.demo.oidc_client import Client, exchange, get_access_token, introspect,
 from cli.demo.rating_story import RatingStory
 from cli.demo.story_steps import WAIT_SECONDS, StoryBroken, step, wait_until, waited_in_vain
 from services.identity.demo import PARTICULARS
-
-T = TypeVar("T")
 
 ITEM = "residence-permit"
 DEPARTMENT = "civil-affairs"
@@ -117,7 +115,7 @@ def play() -> None:
     _print_summary(story)
 
 
-def _tell(title: str, play_one: Callable[[str], T], print_one: Callable[[T], None], base: str) -> T:
+def _tell[T](title: str, play_one: Callable[[str], T], print_one: Callable[[T], None], base: str) -> T:
     # a pipe would hold the text back until the demo ends
     print(f"\n{title}\n", flush=True)
     try:

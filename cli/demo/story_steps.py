@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import Final, TypeVar
+from typing import Final
 
 import httpx2
 from authlib.common.errors import AuthlibBaseError
@@ -14,8 +14,6 @@ from cli.common.outage_messages import unavailable
 from cli.demo.oidc_client import SignInFailed
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.departments.errors import BusError
-
-T = TypeVar("T")
 
 WAIT_SECONDS: Final = 30
 
@@ -40,7 +38,7 @@ def step(name: str) -> Iterator[None]:
         raise _failed(name, str(error)) from error
 
 
-def wait_until(name: str, poll: Callable[[], T | None]) -> T:
+def wait_until[T](name: str, poll: Callable[[], T | None]) -> T:
     """A step that polls until it gets something, and returns that."""
     deadline = time.monotonic() + WAIT_SECONDS
     with step(name):

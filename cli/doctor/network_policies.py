@@ -28,7 +28,7 @@ def check(text: bytes) -> Finding:
     try:
         policies = [each for each in _objects(text) if each["kind"] == "NetworkPolicy"]
         open_ = sorted({each["metadata"]["name"] for each in policies if _is_open(each["spec"])})
-    except (yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError, RecursionError):
+    except yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError, RecursionError:
         # the error would quote the text, and an overlay may have secrets
         raise click.ClickException("--policies: this is not what `kubectl get` or `kubectl kustomize` prints") from None
     if not policies:

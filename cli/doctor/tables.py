@@ -7,7 +7,6 @@ import os
 from collections.abc import Callable
 from datetime import datetime
 from functools import partial
-from typing import TypeVar
 
 from chassis.db.database import Session
 from chassis.diagnostics import parallel_checks, table_checks
@@ -30,8 +29,6 @@ from services.identity.diagnostics import external_logins
 from services.identity.people.staff import store as staff
 from services.identity.settings import IdentitySettings
 from services.rating import diagnostics as rating_checks
-
-T = TypeVar("T")
 
 
 def find(timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS) -> list[Finding]:
@@ -75,7 +72,9 @@ def _list_checks() -> dict[str, list[Check]]:
     return checks
 
 
-def _read(service: str, query: Callable[[Session], T], timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS) -> T:
+def _read[T](
+    service: str, query: Callable[[Session], T], timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS
+) -> T:
     database = database_of(service)
     try:
         return table_checks.read(database, query, timeout_seconds)

@@ -34,7 +34,7 @@ def _has_landlock() -> bool:
     try:
         return sys.platform == "linux" and bool(landlock_abi_version())
     # the library raises `ValueError` if it also cannot parse the kernel's version
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
 
 

@@ -46,13 +46,13 @@ class BackupReader:
             self.secrets_digest = str(manifest["secrets"])
             # backups of releases up to 0.7 name no keys
             needed = [KeyRef(*key) for key in manifest.get("keys", ())]
-        except (OSError, ValueError, KeyError, TypeError):
+        except OSError, ValueError, KeyError, TypeError:
             raise Failure(
                 "{folder} is not a complete backup: {file} is missing or damaged", folder=folder, file=MANIFEST
             ) from None
         try:
             int((folder / DATABASES / "PG_VERSION").read_text())
-        except (FileNotFoundError, ValueError):
+        except FileNotFoundError, ValueError:
             raise Failure(
                 "{folder} is not a complete backup: {file} is missing or damaged", folder=folder, file=DATABASES
             ) from None

@@ -58,7 +58,7 @@ def _read_manifest(source: Path) -> set[str]:
     try:
         for file in json.loads((source / _MANIFEST).read_bytes())["Files"]:
             paths.add(file.get("Path") or os.fsdecode(bytes.fromhex(file["Encoded-Path"])))
-    except (FileNotFoundError, ValueError, KeyError, TypeError):
+    except FileNotFoundError, ValueError, KeyError, TypeError:
         raise Failure(
             "{folder} is not a complete backup: {file} is missing or damaged", folder=source.parent, file=_MANIFEST
         ) from None

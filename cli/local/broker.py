@@ -162,6 +162,6 @@ def responds(uri: str) -> bool:
         raise Failure(
             "the broker refuses the user or password in AMQP_URI (var/environment): correct AMQP_URI"
         ) from None
-    except (AMQPError, AMQPConnectorException, OSError):
+    except AMQPError, AMQPConnectorException, OSError:
         return False
     return True

@@ -34,7 +34,7 @@ def _get(port: int, path: str) -> tuple[int | None, bytes]:
         connection.request("GET", path)
         response = connection.getresponse()
         return response.status, response.read()
-    except (OSError, HTTPException):
+    except OSError, HTTPException:
         return None, b""
     finally:
         connection.close()

@@ -70,7 +70,7 @@ def version_of_data(data: Path) -> int | None:
     we may not read it."""
     try:
         return int((data / "PG_VERSION").read_text())
-    except (FileNotFoundError, PermissionError):
+    except FileNotFoundError, PermissionError:
         return None
 
 

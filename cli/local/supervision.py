@@ -166,5 +166,5 @@ def supervisor_process(state: State) -> psutil.Process | None:
         process = psutil.Process(int(state.supervisor_pid.read_text()))
         ours = str(state.supervisor_configuration) in process.cmdline()
         return process if ours and process.status() != psutil.STATUS_ZOMBIE else None
-    except (OSError, ValueError, psutil.Error):
+    except OSError, ValueError, psutil.Error:
         return None

@@ -1,6 +1,6 @@
 # The demo in one image: `onehall run`, with its own PostgreSQL and RabbitMQ. It is never an installation's image.
 # Only BuildKit reads Dockerfile.dockerignore, and passes an ARG on to later stages. Compose uses it by default.
-ARG BASE=python:3.13-slim-trixie
+ARG BASE=python:3.14-slim-trixie
 
 FROM ${BASE} AS environment
 # Old Docker refuses the system call clone3, and pip would only say "can't start new thread"

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Final, TypeAlias
+from typing import Final
 
 from deploy.check.markdown import linked_files
 
-Menu: TypeAlias = list["str | dict[str, Menu]"]
+type Menu = list["str | dict[str, Menu]"]
 """Zensical's `nav`: paths of pages, and sections by their title."""
 
 ENGLISH: Final = {

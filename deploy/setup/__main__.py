@@ -191,7 +191,7 @@ def main() -> None:
     try:
         with setup_lock(Path.cwd(), steps.print_line):
             asyncio.run(watched(steps, "".join(sys.argv[1:2])))
-    except (KeyboardInterrupt, asyncio.CancelledError):
+    except KeyboardInterrupt, asyncio.CancelledError:
         sys.exit(130)
     except (Failure, ExceptionGroup) as error:
         failure = first(error)

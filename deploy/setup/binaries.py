@@ -43,7 +43,7 @@ def has_node() -> bool:
 
 async def provide_node(steps: Steps) -> None:
     text = "installing Node.js, which makes the page styles"
-    if not await _from_conda(steps, "node", text, "nodejs", ">=20.19"):
+    if not await _from_conda(steps, "node", text, "nodejs", ">=26"):
         await environment.install_locked(steps, "node", text)
 
 

@@ -5,9 +5,13 @@
 set -eu
 cd "$(dirname "$0")/../.."
 
-python=${PYTHON:-python3}
-"$python" -c 'import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))' 2>/dev/null || {
-	echo "error: Python 3.11 to 3.14 is needed and $python is none of them; name one: make PYTHON=python3.13 ..." >&2
+version=$(cat .python-version)
+python=${PYTHON:-python$version}
+case $("$python" --version 2>/dev/null) in
+"Python $version."*) ;;
+*)
+	echo "error: Python $version is needed, and $python is missing or another version; install it, or name it: make PYTHON=/path/to/python ..." >&2
 	exit 1
-}
+	;;
+esac
 exec "$python" -m deploy.setup "$@"

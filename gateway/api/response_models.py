@@ -1,7 +1,7 @@
 """Gives a model of the API the fields of the `TypedDict` that a service returns, so that they are declared once.
 
-The types are not handed to pydantic itself: it cannot read Python 3.11's `TypedDict`, and those in `onehall.contracts`
-cannot import anything else.
+The types are not handed to pydantic itself: the API leaves some fields out, and describes times and absent fields
+in another way.
 """
 
 from __future__ import annotations
@@ -13,17 +13,14 @@ from collections.abc import Callable, Collection
 from functools import cache
 from itertools import pairwise
 from types import UnionType
-from typing import Annotated, Any, NotRequired, TypeVar, Union, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, NotRequired, Union, get_args, get_origin, get_type_hints, is_typeddict
 
 from pydantic import BaseModel, Field, create_model
-from typing_extensions import is_typeddict
-
-Model = TypeVar("Model", bound=BaseModel)
 
 _MODELS: dict[type, type[BaseModel]] = {}
 
 
-def describes(
+def describes[Model: BaseModel](
     *responses: type, without: Collection[str] = (), optional: Collection[str] = ()
 ) -> Callable[[type[Model]], type[Model]]:
     """Add the fields of `responses` to the decorated model, whose name and docstring OpenAPI shows.

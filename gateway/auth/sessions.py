@@ -309,7 +309,7 @@ class WebSessions:
             return None
         try:
             return await self._visitor(secret, client)
-        except (TokenRefused, SessionEnded):
+        except TokenRefused, SessionEnded:
             return None
 
     async def _visitor(self, secret: str, client: str) -> Visitor:
@@ -399,7 +399,7 @@ class Visits:
             return None
         try:
             return await self._visitor(secret)
-        except (SessionEnded, TokenRefused):
+        except SessionEnded, TokenRefused:
             self._visits.forget(secret)
             return None
 

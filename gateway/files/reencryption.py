@@ -45,6 +45,6 @@ def reencrypt(store: FileStore, original: StoredObject, require_lock: Callable[[
 def _is_intact(store: FileStore, stored: StoredObject) -> bool:
     try:
         store.read_object(stored)
-    except (FileNotFoundError, ObjectDamaged):
+    except FileNotFoundError, ObjectDamaged:
         return False
     return True

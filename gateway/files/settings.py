@@ -56,7 +56,7 @@ class FileSettings(ProcessSettings):
     def _require_options(cls, value: SecretStr) -> SecretStr:
         try:
             json.loads(value.get_secret_value() or "{}").items()
-        except (ValueError, AttributeError):
+        except ValueError, AttributeError:
             # the message does not show the value, since it holds keys
             raise ValueError("it must be a JSON object") from None
         return value

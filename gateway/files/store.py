@@ -24,7 +24,7 @@ from contextlib import closing, contextmanager, suppress
 from datetime import datetime
 from functools import partial
 from pathlib import Path
-from typing import IO, Any, Self, TypeVar
+from typing import IO, Any, Self
 from uuid import uuid4
 
 import fsspec
@@ -56,7 +56,6 @@ STORE_ERRORS = (OSError, BotoCoreError)
 
 Parts = Sequence[tuple[str, int]]
 Reader = IO[bytes] | DecryptingReader
-Result = TypeVar("Result")
 
 _POOL = ThreadPoolExecutor(_THREADS, thread_name_prefix="files")
 
@@ -81,7 +80,7 @@ def report_loss(error: Exception) -> None:
         lost_files.report(str(error), "damaged")
 
 
-async def in_thread(function: Callable[..., Result], *arguments: Any) -> Result:
+async def in_thread[Result](function: Callable[..., Result], *arguments: Any) -> Result:
     """Run a function in a thread and return its result, so that a slow disk or S3 does not delay other requests. Files
     have a thread pool of their own, with a limited number of threads."""
     with dependency_health.timed(dependency_health.FILES, STORE_ERRORS):
@@ -170,7 +169,7 @@ class FileStore:
         except FileNotFoundError:
             return None
 
-    def _under_any_name(self, use: Callable[[StoredObject], Result], file_id: str, part: str) -> Result:
+    def _under_any_name[Result](self, use: Callable[[StoredObject], Result], file_id: str, part: str) -> Result:
         key_ids = [*self.keys.ids, None]
         # twice, because the object may just be moving to a name that was tried already
         for key_id in key_ids * 2:
@@ -434,7 +433,7 @@ class _Joined(io.RawIOBase):
         in the middle of a response."""
         try:
             return self._read_once(part, start, size)
-        except (FileNotFoundError, _BrokenResponse):
+        except FileNotFoundError, _BrokenResponse:
             return self._read_once(part, start, size)
 
     def _read_once(self, part: str, start: int, size: int) -> bytes:

@@ -121,5 +121,5 @@ def _decoded(written: bytes, charset: str) -> str | None:
         text = written.decode(charset) if charset else decode_name(written)
         # UTF-7 can encode half a surrogate pair, which no database can store
         return text.encode().decode()
-    except (LookupError, UnicodeError):
+    except LookupError, UnicodeError:
         return None

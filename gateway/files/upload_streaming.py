@@ -81,7 +81,7 @@ async def _until_idle(pieces: AsyncIterator[bytes], is_resumable: bool) -> Async
                 yield piece
     except StopAsyncIteration:
         return
-    except (ClientDisconnect, TimeoutError):
+    except ClientDisconnect, TimeoutError:
         if not is_resumable:
             raise HTTPException(408) from None
 

@@ -98,7 +98,7 @@ def _read_reason(body: bytes) -> str:
 def _member(body: bytes, name: str) -> str:
     try:
         value = json.loads(body)[name]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         raise NoAnswer("unreadable") from None
     # a number still names a seal or a reason, but null or true would be stored as a word
     if type(value) not in (str, int):

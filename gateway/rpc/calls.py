@@ -8,16 +8,14 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import lru_cache
-from typing import Any, Concatenate, ParamSpec, TypeVar
+from typing import Any, Concatenate
 
 from chassis.util import clock, request_context
 from onehall.contracts.actors import Actor
 from onehall.contracts.calls import is_repeatable
 from onehall.contracts.errors import ERROR_OF_PATH
 
-P = ParamSpec("P")
-Result = TypeVar("Result")
-Method = Callable[Concatenate[Any, P], Result]
+type Method[**P, Result] = Callable[Concatenate[Any, P], Result]
 """A method of a service, named as in `gateway.rpc.methods`."""
 
 
@@ -75,7 +73,7 @@ class Calls:
     def by(self, actor: Actor | None) -> Calls:
         return Calls(self._send, actor)
 
-    async def call(self, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs) -> Result:
+    async def call[**P, Result](self, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs) -> Result:
         """Call a method of a service, and return its result. Raise the errors of `contracts.errors`, or
         `InternalError`."""
         service, name = str(method).split(".")

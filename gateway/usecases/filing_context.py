@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.rpc.client import Rpc
@@ -42,11 +42,7 @@ def why_unused(reason: str, translate: Catalogue) -> str:
     return translate(key if (key := f"unused-consent.{reason}") in translate else "unused-consent.other")
 
 
-Filed = TypeVar("Filed", bound=Mapping[str, Any])
-"""A case or a joint case."""
-
-
-def with_consent_explanations(filed: Filed) -> Filed:
+def with_consent_explanations[Filed: Mapping[str, Any]](filed: Filed) -> Filed:
     """Return the response of `cases` to a filing. For each consent that cannot be used, add a text in all languages
     that explains why."""
     if unused := filed.get("unused_consents"):

@@ -220,7 +220,7 @@ async def _withdrawn(request: Request, code: str) -> Response | None:
     get_state(request).items.forget(code)
     try:
         item = await get_state(request).items.get(code)
-    except (ServiceError, InternalError):
+    except ServiceError, InternalError:
         return None
     if item.get("online", True) and not item.get("withdrawn"):
         return None

@@ -225,7 +225,7 @@ async def find(request: Request, actor: Actor) -> UnsentForm | None:
         return None
     try:
         return await get(request, named, actor)
-    except (NotFound, NotPermitted):
+    except NotFound, NotPermitted:
         return None
 
 

@@ -34,7 +34,7 @@ async def end_session(request: Request, response: Response) -> None:
         return
     try:
         await state.web_sessions.end(secret)
-    except (ServiceUnavailable, InternalError):
+    except ServiceUnavailable, InternalError:
         log.warning("`identity` could not end a kiosk's session; the kiosk has forgotten it, and it expires by itself")
 
 

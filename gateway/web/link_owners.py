@@ -90,7 +90,7 @@ async def _find_mandate(page: Page, kind: str, key: str) -> dict[str, Any] | Non
         return None
     try:
         found = await page.call_as_oneself(cases.get_link_mandate, kind, key, principals)
-    except (ServiceError, InternalError):
+    except ServiceError, InternalError:
         return None
     return next((mandate for mandate in page.signed_in.mandates if mandate["id"] == found), None)
 
@@ -116,7 +116,7 @@ async def _list_owners(page: Page, kind: str, key: str) -> list[Principal]:
             owner = await page.call_as_oneself(rating.get_message_owner, key, companies)
         else:
             owner = await page.call_as_oneself(cases.get_link_owner, kind, key, companies)
-    except (ServiceError, InternalError):
+    except ServiceError, InternalError:
         # this runs in an error handler, which must not fail: without the answer, the visitor has to choose
         return [_company(page, member, is_owner=False) for member in others]
     if page.acting and owner == visitor.actor.subject:
@@ -128,7 +128,7 @@ async def _list_people(page: Page, number: str) -> list[Principal]:
     """A guardian gets the mails about a child's case, but sees it only while acting for the child."""
     try:
         received = (await page.call_as_oneself(identity.list_mandates))["received"]
-    except (ServiceError, InternalError):
+    except ServiceError, InternalError:
         return []
     in_use = page.acting.mandate if page.acting else None
     return [

@@ -40,7 +40,7 @@ from gateway.auth.sessions import (
 from gateway.http import user_agent
 from gateway.http.user_agent import can_save
 from gateway.i18n import CATALOGUES, LANGUAGES, UNTRANSLATED, first_supported, is_language, preferred
-from gateway.rpc.calls import Method, P, Result
+from gateway.rpc.calls import Method
 from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout, refused_forms
 from gateway.web.district import District
 from gateway.web.error_summary import with_field_names
@@ -174,14 +174,16 @@ class Page:
         act."""
         return self.acting.actor if self.acting else self.signed_in.actor
 
-    async def call(self, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs) -> Result:
+    async def call[**P, Result](self, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs) -> Result:
         """Call a service in the name of the visitor. While the visitor acts for somebody, calls of `cases` and `rating`
         are made in that person's name."""
         oneself = self.signed_in.actor
         is_for_other = str(method).startswith(("cases.", "rating."))
         return await self.rpc.by(self.actor if is_for_other else oneself).call(method, *args, **kwargs)
 
-    async def call_as_oneself(self, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs) -> Result:
+    async def call_as_oneself[**P, Result](
+        self, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs
+    ) -> Result:
         return await self.rpc.by(self.signed_in.actor).call(method, *args, **kwargs)
 
     @property
@@ -541,7 +543,7 @@ async def _acting(request: Request, sessions: WebSessions, visitor: Visitor, man
         if acting.item is not None:
             item = await get_state(request).items.get(acting.item)
             acting = replace(acting, item_name=item["name"])
-    except (NotFound, SessionEnded):
+    except NotFound, SessionEnded:
         raise MandateChanged("over") from None
     return acting
 

@@ -6,15 +6,12 @@ FastAPI inspects each parameter of a route at every request, also if the URL has
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TypeVar
 
 from fastapi.exceptions import RequestValidationError
 from pydantic import TypeAdapter, ValidationError
 
-Query = TypeVar("Query")
 
-
-def validate_query(validator: TypeAdapter[Query], values: Mapping[str, object]) -> Query:
+def validate_query[Query](validator: TypeAdapter[Query], values: Mapping[str, object]) -> Query:
     """Raise the same error as FastAPI does for an invalid parameter."""
     try:
         return validator.validate_python(dict(values))

@@ -40,7 +40,7 @@ def correlation_id_of(header: str | None) -> str:
     """Return the caller's `X-Request-ID` if it is a UUID, in the usual spelling. Otherwise return a new id."""
     try:
         return str(uuid.UUID(header))
-    except (TypeError, ValueError, AttributeError):
+    except TypeError, ValueError, AttributeError:
         return str(uuid.uuid4())
 
 

@@ -25,7 +25,7 @@ def id_in(body: bytes) -> str:
     one that is computed from its bytes, so that everybody names it in the same way."""
     try:
         found = json.loads(body)["id"]
-    except (ValueError, KeyError, TypeError, RecursionError):
+    except ValueError, KeyError, TypeError, RecursionError:
         found = None
     return found if isinstance(found, str) and _ID.fullmatch(found) else f"sha256-{sha256(body).hexdigest()[:16]}"
 

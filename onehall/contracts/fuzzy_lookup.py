@@ -5,11 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from difflib import get_close_matches
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from onehall.contracts import typed
-
-Named = TypeVar("Named", bound=Mapping[str, Any])
 
 
 def folded(spelling: str) -> str:
@@ -21,7 +19,7 @@ def spellings_of(entry: Mapping[str, Any]) -> list[str]:
     return [entry["code"], *entry.get("name", {}).values(), *entry.get("aliases", ())]
 
 
-class Spellings(Generic[Named]):
+class Spellings[Named: Mapping[str, Any]]:
     """An index of entries of one kind. Build it once for all rows of a list."""
 
     def __init__(self, entries: Iterable[Named]) -> None:

@@ -5,14 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Final, TypeVar
+from typing import Final
 
 PATTERN: Final = re.compile("[1-9][0-9]{5}(?:[0-9]{3}){0,2}")
 MUNICIPALITIES: Final = ("11", "12", "31", "50")
 """The provinces that are one city: 北京, 天津, 上海 and 重庆. The codes of their districts and counties differ in the
 third and fourth digit."""
-
-_T = TypeVar("_T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +60,7 @@ class RegionCode:
             return self.township or self.county
         return self.county
 
-    def find_in(self, by_code: Mapping[str, _T]) -> _T | None:
+    def find_in[T](self, by_code: Mapping[str, T]) -> T | None:
         """Return the value for this region, whichever spelling its key has."""
         for spelling in (self.written, self.short, self.short.ljust(12, "0")):
             if spelling in by_code:

@@ -74,6 +74,6 @@ def _of_package() -> str:
     """Return the commit from which pip has installed this package, if it came from a repository (PEP 610)."""
     try:
         direct_url = json.loads(distribution("onehall").read_text("direct_url.json") or "{}")
-    except (PackageNotFoundError, ValueError):
+    except PackageNotFoundError, ValueError:
         return ""
     return str(direct_url.get("vcs_info", {}).get("commit_id", ""))

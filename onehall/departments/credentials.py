@@ -148,7 +148,7 @@ class ClientCredentials:
             ) from error
         try:
             payload = json.loads(content)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             payload = None
         return status, payload if isinstance(payload, dict) else {}
 

@@ -10,7 +10,6 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import count
 from types import FrameType
-from typing import TypeVar
 
 from onehall.contracts.envelope import Envelope, UnreadableEvent
 from onehall.departments.callbacks import NotSynchronous, call_to_completion, require_synchronous
@@ -24,7 +23,6 @@ _LOG = logging.getLogger("departments.subscriber")
 _SIGNALS = (signal.SIGTERM, signal.SIGINT)
 
 Handler = Callable[[Envelope], None]
-ResultT = TypeVar("ResultT")
 
 
 class Subscriber:
@@ -176,7 +174,7 @@ class Subscriber:
     def _record_handled(self, envelope: Envelope, key: str) -> None:
         call_to_completion("dedupe.add", self._dedupe.add, envelope.source, key)
 
-    def _retry_during_outage(self, envelope: Envelope, call: Callable[[], ResultT]) -> ResultT | None:
+    def _retry_during_outage[ResultT](self, envelope: Envelope, call: Callable[[], ResultT]) -> ResultT | None:
         """Call a function that reads or writes the record of handled events, and return its result.
 
         If the record's database or disk does not work, wait and call the function again until it does. Return None if

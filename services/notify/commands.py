@@ -18,7 +18,7 @@ from services.notify.settings import DEFAULT_ZONE
 def mark_read(session: Session, actor: Actor, message_id: str) -> None:
     try:
         known = store.mark_read(session, require_subject(actor, "read_inbox"), str(uuid.UUID(message_id)))
-    except (ValueError, AttributeError, TypeError):
+    except ValueError, AttributeError, TypeError:
         known = False
     if not known:
         raise NotFound("message", message_id)

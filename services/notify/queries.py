@@ -146,7 +146,7 @@ def decode_cursor(cursor: str | None) -> tuple[datetime, str] | None:
         at, message_id = json.loads(base64.urlsafe_b64decode(cursor))
         return _moment(at), str(UUID(message_id))
     # OverflowError: a date before the first possible one; RecursionError: too many nested brackets
-    except (ValueError, TypeError, AttributeError, OverflowError, RecursionError):
+    except ValueError, TypeError, AttributeError, OverflowError, RecursionError:
         raise InvalidInput([{"pointer": "/cursor", "rule": "cursor", "value": None}]) from None
 
 

@@ -84,7 +84,7 @@ def _list_invitations(
     try:
         at = datetime.fromisoformat(replied_at)
         since = at - timedelta(days=days)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise InvalidInput([{"pointer": "/replied_at", "rule": "format", "value": "date-time"}]) from None
     values = {"recipient": recipient, "provider": provider, "at": at, "since": since, "limit": limit}
     return session.execute(_LAST, values).all()

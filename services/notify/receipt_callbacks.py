@@ -41,7 +41,7 @@ def parse_receipts(provider: str, receipts: Sequence[dict[str, Any]]) -> list[Re
         raise InvalidInput([{"pointer": "/provider", "rule": "enum", "value": list(SECRETS)}])
     try:
         return [_receipt(provider, **each) for each in receipts]
-    except (ValueError, TypeError, AttributeError):
+    except ValueError, TypeError, AttributeError:
         raise InvalidInput([{"pointer": "/receipts", "rule": "type", "value": "receipt"}]) from None
 
 

@@ -7,7 +7,6 @@ import json
 import sys
 from base64 import b64decode, b64encode
 from io import BytesIO
-from typing import TypeVar
 from uuid import UUID
 
 from httpx import Timeout
@@ -32,10 +31,8 @@ from one_hall_client.models import (
 from one_hall_client.models import File as KeptFile
 from one_hall_client.types import File
 
-T = TypeVar("T")
 
-
-def expect_type(response: object, kind: type[T]) -> T:
+def expect_type[T](response: object, kind: type[T]) -> T:
     assert isinstance(response, kind), response
     return response
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import cache, cached_property
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import parse_qs, urlencode, urlsplit
 
 from authlib.common.security import generate_token
@@ -44,8 +44,6 @@ from tests.support.checks.ledger import Ledger
 from tests.support.factories.city_workbooks import SHEETS, workbook
 from tests.support.servers.command_line import run_command
 from tests.support.servers.processes import wait_until
-
-T = TypeVar("T")
 
 REGION = "330102"
 DEPARTMENT = "market-regulation"
@@ -299,7 +297,7 @@ class City:
         browser.open("/hall/")
         return browser
 
-    def remember(self, key: object, sign_in: Callable[[], T]) -> T:
+    def remember[T](self, key: object, sign_in: Callable[[], T]) -> T:
         """Return the session or client of this key, and sign in again before it can expire."""
         if key not in self._sessions or time.monotonic() > self._sessions[key][0]:
             self._sessions[key] = (time.monotonic() + SESSION_SECONDS, sign_in())

@@ -7,8 +7,6 @@ If the API passes a type on, OpenAPI publishes its fields with their docstrings 
 and days are ISO 8601 strings: `Annotated[str, datetime]` says how the API describes such a string.
 """
 
-from typing_extensions import TypeAliasType
-
-LanguageText = TypeAliasType("LanguageText", dict[str, str])
+type LanguageText = dict[str, str]
 """A text in several languages, by language. The type has a name in the OpenAPI document, so that generators of clients
 make one class for all members of this type."""

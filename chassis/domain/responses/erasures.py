@@ -1,9 +1,6 @@
 """The files and texts of a case that two officers can erase, and the requests to do so."""
 
-from typing import Final, Literal, NotRequired
-
-# `ErasurePlace` is in the schema of case files, and pydantic cannot read the class of Python 3.11
-from typing_extensions import TypedDict
+from typing import Final, Literal, NotRequired, TypedDict
 
 from chassis.domain.responses.cases import CaseView
 from chassis.domain.responses.documents import AttachmentView

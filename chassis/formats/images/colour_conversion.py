@@ -46,7 +46,7 @@ def _in_srgb(picture: Image.Image, profile: bytes) -> Image.Image:
     try:
         own = ImageCms.ImageCmsProfile(io.BytesIO(profile))
         shown = ImageCms.profileToProfile(picture, own, ImageCms.createProfile("sRGB"), outputMode="RGB")
-    except (ImageCms.PyCMSError, OSError, ValueError):
+    except ImageCms.PyCMSError, OSError, ValueError:
         # like other software, ignore a broken profile, or one for other colours than the picture has
         return picture
     if shown is None or picture.mode == "1":

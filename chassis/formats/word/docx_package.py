@@ -32,7 +32,7 @@ class Properties:
         value = self.text(path, attribute)
         try:
             return round(float(value.rstrip("ptmcin")) * _TWIPS_PER_UNIT.get(value[-2:], 1))
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             return default
 
     def is_on(self, path: str) -> bool:

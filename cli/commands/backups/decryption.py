@@ -72,7 +72,7 @@ def _decrypting(keys: FileKeys, name: str, chunks: Iterator[bytes], output: IO[s
                 yield chunk
                 decryptor.update(chunk)
             decryptor.finalize()
-    except (KeyError, InvalidTag):
+    except KeyError, InvalidTag:
         output.write(Fact(file_id, Kind.UNDECRYPTABLE, object_name).to_line())
     yield from chunks
 

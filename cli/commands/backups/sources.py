@@ -57,7 +57,7 @@ class Archive:
             try:
                 if not self._visit_member(visitor):
                     is_whole = False
-            except (SourceDamaged, tarfile.TarError):
+            except SourceDamaged, tarfile.TarError:
                 is_whole = False
                 self._members.skip_to_header()
         return is_whole

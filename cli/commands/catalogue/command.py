@@ -237,7 +237,7 @@ def _published_if_reachable(language: str) -> Catalogue | None:
     try:
         return cache.published(cases_database())
     # missing settings end the process
-    except (SystemExit, ServiceUnavailable):
+    except SystemExit, ServiceUnavailable:
         click.echo(f"warning: {localize('no-platform')[language]}", err=True)
         return None
 

@@ -190,7 +190,7 @@ def warn_of_missing_officers(items: Sequence[ServiceItem]) -> None:
         return
     try:
         staffed = _staffed(city_context.read_directory(None)[0], items)
-    except (SystemExit, ServiceUnavailable):
+    except SystemExit, ServiceUnavailable:
         if any(item.is_online for item in items):
             print_errors([translate("warning: could not check whether the open items have officers")])
         return

@@ -38,7 +38,7 @@ def check(companies: dict[str, Entry], body: bytes) -> Response:
     try:
         request = json.loads(body)
         entry = companies.get(request["credit_code"])
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return 400, {"error": "invalid_request"}, {}
     if entry is None:
         return 200, {"result": "no-match"}, {}

@@ -101,7 +101,7 @@ class EvidenceRegister:
         try:
             request = json.loads(body)
             kind, keys = str(request["kind"]), {str(name): str(value) for name, value in request["keys"].items()}
-        except (ValueError, KeyError, TypeError, AttributeError):
+        except ValueError, KeyError, TypeError, AttributeError:
             return 400, {"error": "invalid_request"}, {}
         self.request_keys.append(key)
         if self.find_list and request.get("accepts_list"):

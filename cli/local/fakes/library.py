@@ -67,7 +67,7 @@ class Library:
             return route(request) if route else Response("Not found", 404)
         except requests.RequestException:
             return self.render(request, "down", status=502)
-        except (OAuthError, JoseError, ValueError):
+        except OAuthError, JoseError, ValueError:
             return self.render(request, "failed", status=400)
 
     def show_home(self, request: Request) -> Response:

@@ -122,7 +122,7 @@ class Register:
         try:
             request = json.loads(body)
             name, number = str(request["name"]), str(request["id_number"])
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             return 400, {"error": "invalid_request"}, {}
         match number[6:10]:
             case "1892":

@@ -15,6 +15,6 @@ PATH: Final = "/records"
 def find(body: bytes) -> Response:
     try:
         record = invent_record({"period": None} | json.loads(body))
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return 400, {"error": "invalid_request"}, {}
     return STATUS_CODES.get(record["result"], 200), record, {}

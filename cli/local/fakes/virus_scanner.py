@@ -34,7 +34,7 @@ async def handle_connection(reader: asyncio.StreamReader, writer: asyncio.Stream
             command = (await reader.readuntil(end)).rstrip(end)
         writer.write((await _do(command, reader)).encode() + end)
         await writer.drain()
-    except (OSError, TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError):
+    except OSError, TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError:
         pass
     finally:
         writer.close()

@@ -171,7 +171,7 @@ async def settle(rpc: Rpc, provider: str, secret: str, receipts: list[Receipt]) 
 def _results(body: bytes) -> list[dict[str, Any]]:
     try:
         results = json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise HTTPException(400) from None
     if not isinstance(results, list) or not all(isinstance(result, dict) for result in results):
         raise InvalidInput([{"pointer": "", "rule": "type", "value": "array"}])

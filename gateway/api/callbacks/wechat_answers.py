@@ -50,7 +50,7 @@ class Answers:
         try:
             # other requests may wait for the same cached search, so the timeout must not cancel it
             found = await asyncio.wait_for(asyncio.shield(search), SEARCH_SECONDS)
-        except (TimeoutError, ServiceError):
+        except TimeoutError, ServiceError:
             return self.say(self.translate("wechat.later"))
         results = self._describe_results(found["elsewhere"], found["items"])
         if not results:

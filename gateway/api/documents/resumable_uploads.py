@@ -182,7 +182,7 @@ async def take_bytes(
         raise HTTPException(CHECKSUM_MISMATCH)
     try:
         saved = await services.by(actor).call(cases.receive_part, file["id"], offset, part, received)
-    except (UploadMoved, InvalidInput):
+    except UploadMoved, InvalidInput:
         # another request has already saved these bytes, or they are refused
         await in_thread(files.store.remove_part, file["id"], part)
         raise
@@ -235,7 +235,7 @@ def _checksum(header: str | None) -> tuple[Any, bytes]:
     algorithm, _, encoded = header.partition(" ")
     try:
         return CHECKSUMS[algorithm](), base64.b64decode(encoded, validate=True)
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         raise HTTPException(400) from None
 
 

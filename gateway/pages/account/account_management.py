@@ -240,7 +240,7 @@ async def close_account(page: ThisPage) -> Response:
         await page.call_as_oneself(identity.close_account, password, *(() if password else (session,)))
     except SignInRefused:
         return await _closing(page, page.translate("close.wrong-password"))
-    except (SignInTooOld, SessionEnded):
+    except SignInTooOld, SessionEnded:
         raise FreshSignInNeeded("/account/close") from None
     await page.state.web_sessions.end(page.signed_in.secret)
     response = RedirectResponse("/account-closed", 303)

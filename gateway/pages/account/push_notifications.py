@@ -92,7 +92,7 @@ async def remove_browser(page: ThisPage) -> Response:
 def _read(text: str) -> dict[str, Any]:
     try:
         subscription = json.loads(text) if len(text) <= MAX_SUBSCRIPTION else None
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         subscription = None
     if not isinstance(subscription, dict):
         raise InvalidInput([{"pointer": "/subscription", "rule": "type", "value": "object"}])

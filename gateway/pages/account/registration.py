@@ -213,7 +213,7 @@ async def _sign_in(page: Page, username: str, password: str, next_url: str | Non
     args = (username, password, CLIENT, onward, previous, page.browser, device)
     try:
         session = await page.rpc.call(identity.sign_in, *args)
-    except (SignInRefused, TooManyAttempts):
+    except SignInRefused, TooManyAttempts:
         # the account exists, even though the sign-in has failed
         return RedirectResponse(with_next(DONE, next_url), 303)
     response = RedirectResponse(_identity_page(next_url if next_url and local_path(next_url) != "/" else DONE), 303)

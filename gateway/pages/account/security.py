@@ -17,7 +17,6 @@ from gateway.auth.sessions import CEREMONY, SESSION
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.authenticator_set_up import forget_offer, read_offer, render_offer
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response
-from gateway.rpc.calls import P, Result
 from gateway.rpc.methods import identity
 from gateway.web.page import FreshSignInNeeded, Page, SignInNeeded, ThisPage, text_in
 from gateway.web.problems import describe_error
@@ -40,7 +39,7 @@ class Owner:
     page: Page
     back: str = HERE
 
-    async def call(
+    async def call[**P, Result](
         self, method: Callable[Concatenate[Any, str, P], Result], /, *args: P.args, **kwargs: P.kwargs
     ) -> Result:
         session = self.page.cookies.read(self.page.request, SESSION)

@@ -107,7 +107,7 @@ def _filters(page: Page, form: _Form) -> LogFilters:
 def _midnight(page: Page, typed: str, pointer: str, *, days_later: int = 0) -> str:
     try:
         day = date.fromisoformat(typed) + timedelta(days=days_later)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise InvalidInput([Fault(pointer=pointer, rule="format", value="date")]) from None
     return datetime.combine(day, time.min, page.state.zone).isoformat()
 

@@ -23,7 +23,7 @@ async def describe_stranded_work(page: Page, preview: PostPreview) -> list[str]:
         sentences.append(translate("stranded.last-officer", name=preview["name"], department=name))
     try:
         stranded = await page.call(cases.get_stranded_work, preview["planned"])
-    except (ServiceUnavailable, InternalError):
+    except ServiceUnavailable, InternalError:
         # a stolen account must be disabled even while `cases` is down
         return [*sentences, translate("stranded.unknown")]
     if stranded["released"]:

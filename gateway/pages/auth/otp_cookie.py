@@ -12,14 +12,14 @@ import secrets
 from starlette.responses import Response
 
 from chassis.util import request_context
-from gateway.rpc.calls import Method, P, Result
+from gateway.rpc.calls import Method
 from gateway.web.page import Page
 
 _COOKIE, _SECONDS = "onehall_asking", 600
 _MAX_ID = 50
 
 
-async def request_otp(
+async def request_otp[**P, Result](
     page: Page, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs
 ) -> tuple[Result, str]:
     """Call a method of `identity` that sends a one-time code to somebody who is not signed in yet. Return its result,

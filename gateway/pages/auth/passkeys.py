@@ -82,7 +82,7 @@ async def _finish(page: Page, next_url: str | None, pending: str | None) -> Resp
     args = (CHANNEL, response.headers["location"], previous, pending, page.browser, device)
     try:
         session = await page.rpc.call(identity.finish_passkey_sign_in, ceremony, credential, *args)
-    except (SignInRefused, SessionEnded):
+    except SignInRefused, SessionEnded:
         return page.render("auth/sign_in_failed.html", status=401)
     await set_session(page, response, session)
     for name in of_this_tab:

@@ -265,7 +265,7 @@ async def _set_password(page: Page, action: str, proof: str, *, is_link: bool = 
 async def _known_again(page: Page, proof: str, *, is_link: bool) -> dict[str, Any] | None:
     try:
         return await page.rpc.call(identity.get_recovery_link if is_link else identity.get_recovery, proof)
-    except (NotFound, TooManyAttempts):
+    except NotFound, TooManyAttempts:
         # the recovery has just ended. The person learns this when they send the form again
         return None
 

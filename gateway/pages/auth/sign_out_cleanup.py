@@ -60,7 +60,7 @@ async def close_counter(page: Page) -> None:
         return
     try:
         await page.call_as_oneself(cases.set_counter_state, "closed")
-    except (ServiceError, ServiceUnavailable, InternalError):
+    except ServiceError, ServiceUnavailable, InternalError:
         log.info("`cases` has closed no counter; the clerk is signed out anyway")
 
 

@@ -146,7 +146,7 @@ async def just_granted(page: Page) -> tuple[str, list[tuple[str, str]]] | None:
         return None
     try:
         result = await page.call(cases.get_result, number)
-    except (NotFound, NotPermitted, ServiceUnavailable):
+    except NotFound, NotPermitted, ServiceUnavailable:
         # the page is of use without it
         return None
     return (number, granted_in_words(result, page.translate)) if result["decision"] == "approved" else None

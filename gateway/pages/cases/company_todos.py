@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 from chassis.domain.responses.tasks import CompanyTasks, MemberScope
 from gateway.pages.cases import todo_links
@@ -14,7 +14,6 @@ from gateway.web.page import Page
 from onehall.contracts.errors import ServiceUnavailable
 
 Memberships = Sequence[Mapping[str, Any]]
-Response = TypeVar("Response")
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +32,7 @@ def list_other_memberships(page: Page) -> Memberships:
     return [member for member in page.signed_in.memberships if member["company"] != page.actor.subject]
 
 
-async def call_with(memberships: Memberships, call: Callable[..., Awaitable[Response]]) -> Response:
+async def call_with[Response](memberships: Memberships, call: Callable[..., Awaitable[Response]]) -> Response:
     """Make an RPC that also returns the tasks of `companies`."""
     if memberships:
         return await call(companies=_to_scopes(memberships))

@@ -110,7 +110,7 @@ async def correct_case(page: ThisPage, number: str) -> Response:
         at, others = split_document_errors(error.faults, with_answers(file, form.content)[0]["item"], page)
         form = form.with_errors(others, document_names(file["item"], page.translate))
         return await correction_page(page, file, form, 422, at=at, posted=posted)
-    except (ActionNotAllowed, CaseChanged):
+    except ActionNotAllowed, CaseChanged:
         file = await read_to_correct(page, number)
         return await _show_changed(page, file, form, posted)
     return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)

@@ -243,7 +243,7 @@ async def confirm_forms(page: ThisPage, number: str) -> Response:
     except InvalidInput as error:
         message = describe_error(error.faults[0], page.translate)
         return await show_page(page, number, 422, message, error_at="confirmations")
-    except (ActionNotAllowed, CaseChanged):
+    except ActionNotAllowed, CaseChanged:
         return await show_page(page, number, 409, page.translate("online-form.changed"), error_at="confirmations")
     return RedirectResponse(f"{page.channel.base}/cases/{number}#online-forms", 303)
 

@@ -15,6 +15,8 @@ from onehall.contracts.questions.conditional_documents import INDEPENDENT
 
 def list_empty_groups(page: Page, form: FilledForm, documents: Sequence[Mapping[str, Any]]) -> list[tuple[str, str]]:
     """Return the names of each such group's members, with the sentence for the officer."""
+    if form.definition is None:
+        return []
     groups = []
     for section in form.sections:
         for field in section.fields:

@@ -52,7 +52,7 @@ async def move_in_case(page: ThisPage, number: str) -> Response:
     posted = await save_uploads(page, lambda _: {"number": number})
     try:
         document = await change_files(page, posted)
-    except (ActionNotAllowed, NotFound):
+    except ActionNotAllowed, NotFound:
         return await show_page(page, number, 409, page.translate("move.too-late"), "documents", posted=posted)
     if _has_typed(posted):
         if are_refused(page):

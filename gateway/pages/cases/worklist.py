@@ -171,7 +171,7 @@ async def _other_work(page: Page) -> dict[str, int] | None:
     key = (page.actor.department, area_of(page.actor), page.actor.has_role("supervisor"))
     try:
         return await cache.get(key, lambda: page.call(rating.get_work_counts))
-    except (ServiceUnavailable, InternalError):
+    except ServiceUnavailable, InternalError:
         return None
 
 
@@ -196,7 +196,7 @@ async def redirect_to_next_case(page: Page, number: str, did: str, posted: FormD
     what they have just done."""
     try:
         following = await page.call(cases.take_next_work, number, True)
-    except (ServiceUnavailable, InternalError):
+    except ServiceUnavailable, InternalError:
         # the action was successful, even if there is no next case to show
         return RedirectResponse(f"/cases/{number}?acted=1", 303)
     params = {"did": did, "before": number}

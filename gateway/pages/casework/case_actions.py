@@ -161,7 +161,7 @@ async def _handle_button(page: Page, number: str, action: str, posted: FormData,
 async def _remove_result_file(page: Page, number: str, posted: FormData) -> Response:
     try:
         await page.call(cases.remove_result_file, number)
-    except (ActionNotAllowed, NotPermitted):
+    except ActionNotAllowed, NotPermitted:
         return await show_page(page, number, 409, page.translate(_CONFLICT_MESSAGES[409]), posted=posted)
     return await show_page(page, number, posted=posted)
 

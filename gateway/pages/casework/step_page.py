@@ -68,7 +68,7 @@ async def _submit(page: Page, file: CaseFile, record: Record, form: FilledForm, 
         if is_conflict := error.faults[0]["rule"] == "stepRevision":
             revision = record.view["revision"]
         return _render(page, file, record, form.with_errors(error.faults), revision, 422, shows_saved=is_conflict)
-    except (ActionNotAllowed, CaseChanged, NotPermitted):
+    except ActionNotAllowed, CaseChanged, NotPermitted:
         return _render(page, file, record, form, revision, 409)
     return _back(page, file, "/correct" if "correct" in file["actions"] else "")
 

@@ -128,7 +128,7 @@ async def _import(page: Page, shown: dict[str, Any]) -> Response:
         return await _preview(page, content, reviewed, has_changed=True)
     try:
         await importer.save(reviewed, services)
-    except (importer.Refused, TextChanged):
+    except importer.Refused, TextChanged:
         reviewed = await importer.review(content, services, choices, disable_missing=shown["disable_missing"])
         return await _preview(page, content, reviewed, has_changed=True)
     await city.refresh(page.rpc)

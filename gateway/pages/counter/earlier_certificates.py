@@ -36,7 +36,7 @@ async def find_or_transfer(page: ThisPage) -> Response:
     account = await page.call(identity.get_known_facts) or {}
     try:
         await page.call(cases.transfer_certificate, number, account, code)
-    except (NotFound, NotPermitted):
+    except NotFound, NotPermitted:
         return await _show(page, code, {"code": page.translate("transfer-certificate.gone")})
     return RedirectResponse(f"{page.channel.base}{router.prefix}?moved={number}", 303)
 

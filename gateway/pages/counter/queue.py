@@ -55,7 +55,7 @@ async def begin_serving(page: Page, secret: str) -> str | None:
     try:
         citizen = await page.state.visits.visitor(secret)
         start = await page.rpc.by(citizen.actor).call(cases.begin_visit) if citizen else None
-    except (ServiceError, ServiceUnavailable, InternalError):
+    except ServiceError, ServiceUnavailable, InternalError:
         log.warning("`cases` could not record that a ticket is being served; the visit opens anyway")
         return None
     if start and start["draft"]:

@@ -259,7 +259,7 @@ async def _page_of(page: Page, secret: str, awaited: str) -> str:
         return "/hall/visit/"
     try:
         found = await form_recovery.get(page.request, awaited, citizen.actor)
-    except (NotFound, NotPermitted):
+    except NotFound, NotPermitted:
         return "/hall/visit/"
     return form_recovery.url_with(local_path(found.page), awaited)
 

@@ -78,7 +78,7 @@ async def end_previous_visit(page: Page, previous: str | None = None) -> None:
             continue
         try:
             await page.state.visits.end(secret)
-        except (ServiceUnavailable, InternalError):
+        except ServiceUnavailable, InternalError:
             log.warning("`identity` could not end a visit at the counter; the browser has forgotten it")
 
 
@@ -191,7 +191,7 @@ async def do_next(page: ThisPage, number: str) -> Response:
             case = await page.call(cases.act_on_case, number, action, None, None, {"seen": seen})
         else:
             return RedirectResponse(START, 303)
-    except (ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted):
+    except ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted:
         return await _show(page, status=409, error=page.translate("counter.moved-on"))
     return RedirectResponse(f"{START}?done={action}&case={number}&entry={case['sequence']}", 303)
 
@@ -203,7 +203,7 @@ async def undo(page: ThisPage, number: str) -> Response:
     clerk = await clerk_of(page)
     try:
         await page.rpc.by(clerk.actor).call(cases.undo_entry, number, entry_in(posted))
-    except (ActionNotAllowed, NotPermitted):
+    except ActionNotAllowed, NotPermitted:
         return await _show(page, status=409, error=page.translate("undo.too-late"))
     return RedirectResponse(f"{START}?done={UNDO}", 303)
 

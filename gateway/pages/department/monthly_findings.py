@@ -120,7 +120,7 @@ async def _load(page: Page, month: str | None, department: str | None) -> tuple[
 async def _get_topics(page: Page, month: str | None, department: str | None) -> dict[str, Any] | None:
     try:
         return await page.call(rating.get_said, month, department)
-    except (ServiceUnavailable, InternalError):
+    except ServiceUnavailable, InternalError:
         return None
 
 

@@ -282,7 +282,7 @@ async def _save_upload(page: Page, form: FileForm, target: dict[str, str], docum
         await page.state.files.take_form(page.request, form, page.actor, target, document)
     except InvalidInput as error:
         return {"document": document, **refusal_result(error)}
-    except (ActionNotAllowed, NotPermitted):
+    except ActionNotAllowed, NotPermitted:
         # the case was decided or reassigned in the meantime, so the page shows its present state
         return {}
     except NotFound:

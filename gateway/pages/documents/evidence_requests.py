@@ -63,7 +63,7 @@ async def answer_request(page: ThisPage, request: str) -> Response:
         await page.call(cases.answer_evidence, request, _answer_in(posted, form))
     except InvalidInput as error:
         return _page(page, found, form.with_errors(_at_fields(error.faults, form)), 422)
-    except (ActionNotAllowed, NotPermitted):
+    except ActionNotAllowed, NotPermitted:
         # a colleague has answered it, it was withdrawn or has ended, or the consent has expired
         return _page(page, found, form, 409)
     return RedirectResponse(f"{PAGE}?told=answered", 303)

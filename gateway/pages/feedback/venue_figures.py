@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterable, Mapping
-from typing import Annotated, Any, Final, TypeVar
+from typing import Annotated, Any, Final
 
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
@@ -24,7 +24,6 @@ PAGE_SIZE: Final = 100
 
 Filter = Annotated[str, Query(max_length=20)]
 Start = Annotated[int, Query(ge=0)]
-Named = TypeVar("Named", bound=Mapping[str, Any])
 
 
 @router.get("/department/place-ratings")
@@ -57,13 +56,13 @@ async def save_publications(page: ThisPage) -> Response:
     return RedirectResponse(f"{FIGURES_PATH}?saved=1", 303)
 
 
-def cut_page(venues: list[Named], start: int) -> tuple[list[Named], str | None]:
+def cut_page[Named: Mapping[str, Any]](venues: list[Named], start: int) -> tuple[list[Named], str | None]:
     """Return one page of a sorted list, and the cursor of the next."""
     end = start + PAGE_SIZE
     return venues[start:end], str(end) if end < len(venues) else None
 
 
-async def sort_by_name(venues: Iterable[Named], translate: Catalogue) -> list[Named]:
+async def sort_by_name[Named: Mapping[str, Any]](venues: Iterable[Named], translate: Catalogue) -> list[Named]:
     def spell(venue: Named) -> list[str]:
         return to_pinyin(translate.pick(venue["name"]).casefold())
 

@@ -111,7 +111,7 @@ class Editing:
         try:
             for depth, key in enumerate(path):
                 found = _long_form(found, path[:depth])[key]
-        except (LookupError, TypeError):
+        except LookupError, TypeError:
             return default
         return default if found is None else found
 

@@ -95,7 +95,7 @@ async def confirm_offer(page: ThisPage) -> Response:
         return await _show_again(page, posted, form.with_errors(error.faults))
     except NotFiledHere as error:
         return await _show_again(page, posted, form, where_to_go(page, error))
-    except (IdempotencyKeyReused, ItemVersionOutdated):
+    except IdempotencyKeyReused, ItemVersionOutdated:
         return RedirectResponse(changed_offer_url(page, item["code"]), 303)
     if page.channel is VISIT_CHANNEL:
         return RedirectResponse(f"{page.channel.base}/cases/{case['number']}/receipt", 303)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import asyncio
 import re
 from collections.abc import Awaitable
-from typing import Final, TypeVar
+from typing import Final
 from urllib.parse import urlencode
 
 from starlette.responses import RedirectResponse, Response
@@ -33,8 +33,6 @@ _RATING_COOKIE: Final = "onehall_case_progress"
 _RATING_SECONDS: Final = 30
 _PROGRESS: Final = re.compile(r"[0-9]{1,9}(?:\.[0-9]{1,9})*")
 _TEMPLATE: Final = "platform/case_trace.html"
-
-Reply = TypeVar("Reply")
 
 
 @router.get("")
@@ -82,11 +80,11 @@ def _parse_progress(text: str) -> InboxProgress | None:
     return {"done": done, "parked": parked}
 
 
-async def _ask(call: Awaitable[Reply]) -> Reply | None:
+async def _ask[Reply](call: Awaitable[Reply]) -> Reply | None:
     """Return the reply of a service, or None if it gives none."""
     try:
         return await asyncio.wait_for(call, TIMEOUT_SECONDS)
-    except (ServiceUnavailable, TimeoutError):
+    except ServiceUnavailable, TimeoutError:
         return None
 
 

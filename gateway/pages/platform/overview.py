@@ -93,7 +93,7 @@ async def _watch_session(page: Page) -> bytes:
                 current = (await get_polling_page(page.request)).visitor
             except MandateChanged:
                 current = None
-            except (ServiceError, InternalError):
+            except ServiceError, InternalError:
                 if has_changed:
                     break
                 continue

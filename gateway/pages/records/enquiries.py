@@ -87,7 +87,7 @@ async def issue_proof(page: ThisPage, record_type: str, enquiry_id: UUID) -> Res
     shows_values = text_in(await page.form(), "shows_values") == "1"
     try:
         proof = await page.call(cases.issue_proof, str(enquiry_id), shows_values)
-    except (NotFound, ActionNotAllowed):
+    except NotFound, ActionNotAllowed:
         return await show_record(page, record_type, enquiry_id)
     if page.channel is KIOSK_CHANNEL:
         return RedirectResponse(f"{page.channel.base}/print/proofs/{proof['id']}", 307)

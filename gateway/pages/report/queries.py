@@ -182,6 +182,6 @@ async def load_report(rpc: Calls, month: str, region: str, translate: Catalogue,
         raise InvalidInput([Fault(pointer="/month", rule="monthBegun", value=this_month)])
     try:
         ratings = await rpc.call(rating.get_rating_report, counted["month"], counted["region"])
-    except (ServiceUnavailable, InternalError):
+    except ServiceUnavailable, InternalError:
         ratings = None
     return Report(counted, ratings, this_month, translate)

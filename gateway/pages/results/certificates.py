@@ -125,7 +125,7 @@ async def apply(page: ThisPage, number: str) -> Response:
 async def _open_draft(page: Page, number: str, call: Awaitable[LicenceDraft], refusal: str, closed: str) -> Response:
     try:
         begun = await call
-    except (ActionNotAllowed, NotFound):
+    except ActionNotAllowed, NotFound:
         return await _show(page, number, 409, page.translate(refusal))
     except ItemNotOnline:
         return await _show(page, number, 409, page.translate(closed))

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 from zoneinfo import ZoneInfo
 
 from starlette.responses import Response
@@ -23,8 +23,6 @@ from gateway.printing.forms.answers import AnswerKey, PrintedAnswer
 from gateway.printing.forms.template_context import PrintedConfirmation, Printout, template_data
 from gateway.printing.printer import HEADERS
 from onehall.contracts.questions.form import Document, Form
-
-T = TypeVar("T")
 
 PDF: Final = "application/pdf"
 LANGUAGE: Final = "zh-Hans"
@@ -133,5 +131,5 @@ def _list_foreign_questions(form: FormPrint, layout: Layout | None) -> set[str]:
     return foreign.difference(printed.questions)
 
 
-async def _in_thread(work: Callable[[], T]) -> T:
+async def _in_thread[T](work: Callable[[], T]) -> T:
     return await asyncio.get_running_loop().run_in_executor(_thread, work)

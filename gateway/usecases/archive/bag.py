@@ -41,7 +41,7 @@ class ZipStream:
         info.external_attr = 0o100644 << 16
         # Scans do not compress, but Java's `ZipInputStream` refuses stored entries whose size follows them.
         info.compress_type = ZIP_DEFLATED
-        info._compresslevel = 0  # type: ignore[attr-defined]  # public from Python 3.13 on
+        info.compress_level = 0
         with self._zip.open(info, "w") as entry:
             for chunk in chunks:
                 entry.write(chunk)

@@ -93,7 +93,7 @@ class Download:
         for case in batch["items"]:
             try:
                 export = await self._export(case["number"])
-            except (ActionNotAllowed, NotFound, NotPermitted):
+            except ActionNotAllowed, NotFound, NotPermitted:
                 rows.append([Identifier(case["number"]), *blank, translate("archive.skipped")])
                 continue
             except UnreadableForm:

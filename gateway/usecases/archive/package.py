@@ -144,7 +144,7 @@ class Packer:
             return None
         try:
             return await photos.as_svg(self.store, photo)
-        except (FileMissing, FileRefused):
+        except FileMissing, FileRefused:
             return None
 
 

@@ -60,7 +60,7 @@ async def recount(cookies: Cookies, request: Request, visitor: Visitor, seen: Se
             if seen:
                 return await rpc.call(notify.mark_cases_read, dict(seen))
             return await rpc.call(notify.get_unread)
-    except (ServiceError, TimeoutError):
+    except ServiceError, TimeoutError:
         return None
 
 

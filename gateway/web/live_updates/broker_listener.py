@@ -85,5 +85,5 @@ def dispatch(listeners: Listeners, body: bytes) -> None:
     try:
         event = json.loads(body)
         listeners.notify(event["subject"], int(event["sequence"]), is_opinion=tells_opinion(event["type"]))
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         log.warning("an event of `cases` cannot be read, so open pages do not show this change")

@@ -98,7 +98,7 @@ def read_token(body: bytes) -> AccessToken:
     """Read the response of `/oauth/token` (RFC 6749, section 5.1). Raise `InvalidResponse`."""
     try:
         payload = json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         payload = None
     if isinstance(payload, dict):
         token, seconds = payload.get("access_token"), payload.get("expires_in", 0)
@@ -149,7 +149,7 @@ def read_payload(status: int, body: bytes) -> dict[str, Any]:
         raise InvalidResponse(f"status: expected 200 or 404, but got {status}")
     try:
         payload = json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise InvalidResponse(f"body: send JSON in UTF-8 (the status was {status})") from None
     if not isinstance(payload, dict) or payload.get("result") not in tuple(STATUS_CODES):
         raise InvalidResponse(f"result: send one of {', '.join(STATUS_CODES)} (the status was {status})")
@@ -195,7 +195,7 @@ class ValueReader:
     def read_time(self, text: Any, now: datetime) -> datetime | None:
         try:
             moment = datetime.fromisoformat(text)
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             moment = None
         if moment is None or moment.tzinfo is None or not is_month(text[:7]):
             self.errors.append("as_of: send a time with its offset, like 2026-11-30T09:30:00+08:00")

@@ -185,7 +185,7 @@ def _list_unknown_members(record_type: RecordType, body: bytes) -> list[str]:
         parts = [("fields", record_type.fields, payload.get("fields"))]
         for index, row in enumerate(payload.get("rows") or ()):
             parts.append((f"rows[{index}]", record_type.columns, row))
-    except (ValueError, TypeError, AttributeError, RecursionError):
+    except ValueError, TypeError, AttributeError, RecursionError:
         return []
     errors = []
     for path, fields, values in parts:

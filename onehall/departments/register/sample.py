@@ -139,7 +139,7 @@ class _Handler(BaseHTTPRequestHandler):
 def _parse_json(body: bytes) -> Any:
     try:
         return json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

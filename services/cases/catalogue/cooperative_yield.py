@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterable, Iterator
-from typing import Final, TypeVar
-
-T = TypeVar("T")
+from typing import Final
 
 _SLICE_SECONDS: Final = 0.002
 """A filing waits for a slice after each of its round trips, so slices are short."""
 
 
-def sliced(values: Iterable[T]) -> Iterator[T]:
+def sliced[T](values: Iterable[T]) -> Iterator[T]:
     """Yield the values, and let other greenlets run whenever the loop has used up a slice."""
     begun = time.perf_counter()
     for value in values:

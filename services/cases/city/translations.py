@@ -3,20 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from chassis.util.chinese_scripts import to_traditional
 from onehall.contracts.city import Text
 
-Holder = TypeVar("Holder")
 
-
-def completed(holder: Holder) -> Holder:
+def completed[Holder](holder: Holder) -> Holder:
     """Return a directory, a site or a part of one with all three languages in every text."""
     return cast("Holder", _mapped(holder, lambda text: _derived(text) | text))
 
 
-def without_derived(holder: Holder) -> Holder:
+def without_derived[Holder](holder: Holder) -> Holder:
     """Undo `completed`, so that the other languages follow when somebody changes the Chinese text."""
 
     def entered(text: Text) -> Text:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TypeVar
 
 from chassis.db.database import Session
 from chassis.diagnostics.table_checks import Inspection
@@ -14,8 +13,6 @@ from onehall.contracts.errors import ServiceUnavailable
 from services.cases.core.base import CasesBase
 from services.cases.core.encryption import ciphers_of
 from services.cases.diagnostics import backup_age, checks
-
-T = TypeVar("T")
 
 
 class DiagnosticEntrypoints(CasesBase):
@@ -43,7 +40,7 @@ class DiagnosticEntrypoints(CasesBase):
         return FindingList(findings=inspection.run(checks.list_checks(sources)))
 
 
-def _require_known(service: str, fact: T | None) -> T:
+def _require_known[T](service: str, fact: T | None) -> T:
     if fact is None:
         raise ServiceUnavailable(service)
     return fact

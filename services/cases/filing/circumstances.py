@@ -4,7 +4,6 @@ applicant has to show a card. `application_checks.py` cannot find this out, beca
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TypeVar
 
 from services.cases.core.holdings.subject import Subject
 from services.cases.core.store import Filing
@@ -15,8 +14,6 @@ from services.cases.documents.for_whom.question import add_implied
 from services.cases.documents.prefilling.card_waivers import find_waivers
 from services.cases.documents.results import payee
 from services.cases.filing.drafts import evidence as draft_evidence
-
-AnyFiling = TypeVar("AnyFiling", bound=Filing)
 
 
 def add_all(tx: Transaction, filing: Filing, draft: str | None) -> Filing:
@@ -29,7 +26,7 @@ def add_all(tx: Transaction, filing: Filing, draft: str | None) -> Filing:
     return add_card_waivers(tx, filing)
 
 
-def add_card_waivers(tx: Transaction, filing: AnyFiling) -> AnyFiling:
+def add_card_waivers[AnyFiling: Filing](tx: Transaction, filing: AnyFiling) -> AnyFiling:
     """Note which cards the applicant's account replaces. A partner's word replaces none."""
     if filing.partner is not None:
         return filing

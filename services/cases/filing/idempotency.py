@@ -15,7 +15,6 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Sequence
-from typing import TypeVar
 
 from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput
@@ -34,8 +33,6 @@ from services.cases.filing.application_payload import Application
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
-
-AnyCase = TypeVar("AnyCase", Case, JointCase)
 
 _MAX_KEY = 255
 
@@ -127,7 +124,7 @@ def await_replication(tx: Transaction, filed: Case | JointCase) -> None:
         cases.lock_key(tx.session, filed.number)
 
 
-def require_repeat(filing: Filing, found: tuple[AnyCase, bytes] | None) -> AnyCase:
+def require_repeat[AnyCase: (Case, JointCase)](filing: Filing, found: tuple[AnyCase, bytes] | None) -> AnyCase:
     """Return the case or joint case that was filed before with the idempotency key of this filing.
 
     Raise `IdempotencyKeyReused` if it was filed with another application.

@@ -42,7 +42,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         begun = self._open_item(item, application.item_version)
         try:
             filing = application_checks.prepare_filing(self.catalogue, self.actor, application, self.places, begun)
-        except (InvalidInput, ItemVersionOutdated):
+        except InvalidInput, ItemVersionOutdated:
             with self.transaction() as tx:
                 before = idempotency.find_filed(tx, application)
                 if before is None:

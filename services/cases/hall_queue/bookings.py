@@ -170,7 +170,7 @@ def _require_time(tx: Transaction, starts_at: str) -> datetime:
         moment = datetime.fromisoformat(starts_at)
         if moment.tzinfo and day_of(moment) in booking_times.bookable_days(tx):
             return moment
-    except (TypeError, ValueError, OverflowError):
+    except TypeError, ValueError, OverflowError:
         pass
     raise InvalidInput([{"pointer": "/starts_at", "rule": "format"}])
 

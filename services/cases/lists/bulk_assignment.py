@@ -107,7 +107,7 @@ def change_by(
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
         )
-    except (ActionNotAllowed, CaseChanged, NotFound, NotPermitted):
+    except ActionNotAllowed, CaseChanged, NotFound, NotPermitted:
         return None
 
 

@@ -23,7 +23,7 @@ def check_permissions(url: str, vhost: str) -> None:
     try:
         with closing(Management(url, vhost)) as management:
             found = find_excess_permissions(*management.permissions(), vhost)
-    except (httpx2.HTTPError, ValueError, KeyError):
+    except httpx2.HTTPError, ValueError, KeyError:
         # the command then says that it could not see them
         statusz.remove_entry(hardening_checks.BROKER_RIGHTS)
     else:

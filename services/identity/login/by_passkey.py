@@ -166,7 +166,7 @@ def _verified(tx: Transaction, begun: Any, credential: str) -> _Proved:
             credential_current_sign_count=0,
             require_user_verification=True,
         )
-    except (WebAuthnException, ValueError, KeyError, TypeError):
+    except WebAuthnException, ValueError, KeyError, TypeError:
         raise SignInRefused from None
     # each use of a passkey raises its counter. If it has not risen, there is a copy of the passkey (WebAuthn, section
     # 7.2, step 22). If it is always 0, the passkey does not count

@@ -9,7 +9,6 @@ import asyncio
 import random
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from typing import TypeVar
 
 from services.identity.authentication.upstreams.base import (
     CodeRefused,
@@ -37,8 +36,6 @@ _PERSON_SECONDS = 3 * TIMEOUT_SECONDS
 Calls = Callable[[], Call]
 """A factory of the `Call` context for functions of `identity`, with the current time."""
 
-ResultT = TypeVar("ResultT")
-
 
 @dataclass(slots=True)
 class Checked:
@@ -59,7 +56,7 @@ class Checked:
         return None if self.answered else next(iter(self.errors.values()), None)
 
 
-async def in_transaction(calls: Calls, work: Callable[[Transaction], ResultT]) -> ResultT:
+async def in_transaction[ResultT](calls: Calls, work: Callable[[Transaction], ResultT]) -> ResultT:
     def run() -> ResultT:
         with calls().transaction() as tx:
             return work(tx)

@@ -104,7 +104,7 @@ def _object(text: str | None) -> dict[str, Any]:
         raise InvalidRequestError(f"The parameter 'claims' is longer than {MAX_LENGTH} characters.")
     try:
         requested = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise InvalidRequestError("The parameter 'claims' must be JSON.") from None
     if not isinstance(requested, dict):
         raise InvalidRequestError("The parameter 'claims' must be a JSON object.")

@@ -34,7 +34,7 @@ def read_any_hint(session: Session, issuer: Issuer, text: str) -> dict[str, Any]
         if isinstance(kid, str) and kid not in {key["kid"] for key in public}:
             public += [retired] if (retired := find_retired(session, kid)) else []
         token = jwt.decode(text, KeySet.import_key_set({"keys": public}), SIGNING_ALGORITHMS)
-    except (JoseError, ValueError, TypeError):
+    except JoseError, ValueError, TypeError:
         # joserfc raises `TypeError` if `crit` is not a list
         return None
     is_ours = token.header.get("typ") == "JWT" and token.claims.get("iss") == issuer.url

@@ -138,7 +138,7 @@ class Issuer:
             kid = jws.extract_compact(text.encode()).headers()["kid"]
             key = self.keys.verifying(kid)
             token = jwt.decode(text, key, [ALGORITHM]) if key else None
-        except (JoseError, ValueError, TypeError, KeyError):
+        except JoseError, ValueError, TypeError, KeyError:
             # joserfc raises `TypeError` if `crit` is not a list
             return None
         if token is None:

@@ -116,7 +116,7 @@ def id_of(file: str) -> str:
     """Return the id of a file in the form in which it is stored. Raise `NotFound` for a text that cannot be an id."""
     try:
         return str(uuid.UUID(file))
-    except (ValueError, AttributeError, TypeError):
+    except ValueError, AttributeError, TypeError:
         raise NotFound("file", str(file)[:64]) from None
 
 

@@ -100,7 +100,7 @@ def get_file_of_department(database: Database, actor: Actor, bulletin: str, file
 def require_id(bulletin: str) -> str:
     try:
         return str(uuid.UUID(bulletin))
-    except (ValueError, AttributeError, TypeError):
+    except ValueError, AttributeError, TypeError:
         raise NotFound("bulletin", str(bulletin)[:64]) from None
 
 

@@ -160,7 +160,7 @@ class _Validator:
             return None
         try:
             moment = _moment(value)
-        except (ValueError, TypeError, OverflowError):
+        except ValueError, TypeError, OverflowError:
             self._add(pointer, "time", None)
             return None
         if moment < now:

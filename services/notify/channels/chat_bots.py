@@ -138,7 +138,7 @@ def _code_of(response: httpx2.Response) -> int:
     try:
         content = response.json()
         return read_integer(content, "errcode" if "errcode" in content else "code", 0)
-    except (ValueError, TypeError, Unanswered):
+    except ValueError, TypeError, Unanswered:
         if not response.is_success:
             return 0
         raise Unanswered(UNREADABLE) from None

@@ -155,7 +155,7 @@ class Mail:
         smtp = self._connection()
         try:
             deliver(smtp, self._envelope_sender(message.id), message.address, mail)
-        except (Unavailable, Interrupted):
+        except Unavailable, Interrupted:
             smtp.close()
             raise
         except NotSent:
@@ -183,7 +183,7 @@ class Mail:
         try:
             if smtp.noop()[0] == 250:
                 return smtp
-        except (smtplib.SMTPException, OSError):
+        except smtplib.SMTPException, OSError:
             pass
         smtp.close()
         return self._open()
@@ -256,5 +256,5 @@ def deliver(smtp: SmtpConnection, sender: str, recipient: str, mail: bytes) -> N
 def _quit(smtp: smtplib.SMTP) -> None:
     try:
         smtp.quit()
-    except (smtplib.SMTPException, OSError):
+    except smtplib.SMTPException, OSError:
         smtp.close()

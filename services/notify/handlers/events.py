@@ -3,18 +3,16 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Final, TypeVar
+from typing import Final
 
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import Event
-
-EventT = TypeVar("EventT", bound=Event)
 
 ABSENT: Final = "-"
 """Stands in a field of an event that has no value, because fields are never null."""
 
 
-def require_event(envelope: Envelope, kind: type[EventT]) -> EventT:
+def require_event[EventT: Event](envelope: Envelope, kind: type[EventT]) -> EventT:
     event = envelope.data
     if not isinstance(event, kind):
         raise TypeError(f"{envelope.type} is no {kind.__name__}")

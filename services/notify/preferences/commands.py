@@ -99,7 +99,7 @@ def _switch_mails_off(session: Session, subject: str, topics: Sequence[str]) -> 
 def _find_token(session: Session, token: str) -> Any:
     try:
         found = store.find_token(session, str(uuid.UUID(token)))
-    except (ValueError, AttributeError, TypeError):
+    except ValueError, AttributeError, TypeError:
         found = None
     if found is None:
         raise NotFound("unsubscribing", "")

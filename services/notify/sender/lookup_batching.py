@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Mapping, Set
 from concurrent.futures import ThreadPoolExecutor
-from typing import Generic, TypeVar
 
 MAX_BATCH_SIZE = 100
 """How many keys, such as the ids of people, one request has at most. The API refuses more."""
@@ -13,11 +12,8 @@ MAX_BATCH_SIZE = 100
 _MAX_CONCURRENT = 4
 """How many requests of one kind may run at the same time. Further ones wait until one of these is finished."""
 
-K = TypeVar("K")
-V = TypeVar("V")
 
-
-class Batcher(Generic[K, V]):
+class Batcher[K, V]:
     """Collects the keys that many tasks look up, and fetches all of them with one request.
 
     `fetch` makes this request. It may block, because it runs in a thread. If it raises an error, every task that waits

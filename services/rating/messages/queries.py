@@ -313,6 +313,6 @@ def _is_moment(key: str) -> bool:
     try:
         moment = datetime.fromisoformat(at)
         moment.astimezone(UTC)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return False
     return moment.tzinfo is not None and bool(last) and is_name(last) and " " not in last

@@ -35,7 +35,7 @@ def test_from_a_draft_at_home_to_the_receipt_at_the_counter(browser, base, peopl
     today = day_of(clock.now())
     try:
         book_arrive_and_file(browser, base, people)
-    except (AssertionError, BrowserError):
+    except AssertionError, BrowserError:
         if day_of(clock.now()) == today:
             raise
         # bookings, tickets and counters end at midnight, so the citizen begins again

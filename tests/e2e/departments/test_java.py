@@ -211,5 +211,5 @@ def read_first_bytes(server: socket.socket, tls: ssl.SSLContext) -> bytes:
     try:
         with tls.wrap_socket(connection, server_side=True) as encrypted:
             return encrypted.recv(4)
-    except (ssl.SSLError, ConnectionError):
+    except ssl.SSLError, ConnectionError:
         return b""

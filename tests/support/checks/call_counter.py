@@ -53,8 +53,6 @@ NOW = datetime(2026, 11, 2, 1, 30, tzinfo=UTC)
 REPEATS = 10
 """The cheapest of these requests counts, because the others fill or refresh caches. The lists get as many cases."""
 GATEWAY, SERVICE = "gateway", "services"
-_INLINED = ("<listcomp>", "<setcomp>", "<dictcomp>")
-"""These are no functions from Python 3.12 on (PEP 709)."""
 
 
 class CountingGateway(HttpTransport):
@@ -96,7 +94,7 @@ class CountingGateway(HttpTransport):
 
     def _note(self, calls: Counter[str], frame: FrameType, event: str, _: object) -> None:
         """Leave out the standard library, which differs between versions of Python. All other packages are locked."""
-        if event == "call" and frame.f_code.co_name not in _INLINED:
+        if event == "call":
             package = frame.f_globals.get("__name__", "").partition(".")[0]
             if package not in sys.stdlib_module_names:
                 calls[self._side] += 1

@@ -149,7 +149,7 @@ class PushService:
         jwk = {"kty": "EC", "crv": "P-256", "x": encoded(point[1:33]), "y": encoded(point[33:])}
         try:
             claims = jwt.decode(token, ECKey.import_key(jwk), algorithms=["ES256"]).claims
-        except (JoseError, ValueError):
+        except JoseError, ValueError:
             return False
         is_in_time = time.time() < claims["exp"] <= time.time() + _DAY
         is_reachable = claims["sub"].startswith(("mailto:", "https:"))

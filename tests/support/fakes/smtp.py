@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from typing import Any
 
 from aiosmtpd import controller
@@ -23,8 +22,6 @@ class Controller(controller.Controller):
 
     def cancel_tasks(self, stop_loop: bool = True) -> None:
         for line in self._lines:
-            # in Python 3.11.2, a TLS transport that was closed twice fails to abort. The loop would then never stop
-            with suppress(AttributeError):
-                if line.transport is not None:
-                    line.transport.abort()
+            if line.transport is not None:
+                line.transport.abort()
         super().cancel_tasks(stop_loop)

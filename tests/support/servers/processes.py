@@ -10,9 +10,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import IO, TypeVar
-
-T = TypeVar("T")
+from typing import IO
 
 SLOW = 120
 """The timeout in seconds of every wait that expects success. It is generous, because it costs nothing when the test
@@ -43,7 +41,7 @@ def kill(process: subprocess.Popen[bytes]) -> None:
         process.wait()
 
 
-def wait_until(what: str, holds: Callable[[], T], seconds: float = SLOW) -> T:
+def wait_until[T](what: str, holds: Callable[[], T], seconds: float = SLOW) -> T:
     """Poll the function `holds` until its result is true, and return that result. On a timeout, raise an error. `what`
     is the text that the error shows."""
     deadline = time.monotonic() + seconds

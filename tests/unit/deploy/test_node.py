@@ -27,19 +27,19 @@ def prefix(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_recent_node_on_the_path_is_used(prefix: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    fake_node(prefix / "programs/nodejs20.19/bin", "26.1.0")
-    monkeypatch.setenv("PATH", f"{fake_node(tmp_path / 'system', '20.19.2')}:/usr/bin:/bin")
+    fake_node(prefix / "programs/nodejs26/bin", "26.1.0")
+    monkeypatch.setenv("PATH", f"{fake_node(tmp_path / 'system', '26.15.1')}:/usr/bin:/bin")
 
     assert node() == [str(tmp_path / "system/node")]
-    assert subprocess.run(npm(), capture_output=True, text=True, check=True).stdout == "npm v20.19.2\n"
+    assert subprocess.run(npm(), capture_output=True, text=True, check=True).stdout == "npm v26.15.1\n"
 
 
 def test_too_old_node_on_the_path_is_ignored(prefix: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("PATH", f"{fake_node(tmp_path / 'system', '18.20.4')}:/usr/bin:/bin")
-    with pytest.raises(SystemExit, match=r"Node.js 20.19 or newer is missing; install it"):
+    monkeypatch.setenv("PATH", f"{fake_node(tmp_path / 'system', '24.19.0')}:/usr/bin:/bin")
+    with pytest.raises(SystemExit, match=r"Node.js 26 or newer is missing; install it"):
         node()
 
-    installed = fake_node(prefix / "programs/nodejs20.19/bin", "26.1.0")
+    installed = fake_node(prefix / "programs/nodejs26/bin", "26.1.0")
     assert node() == [str(installed / "node")]
     assert subprocess.run(npm(), capture_output=True, text=True, check=True).stdout == "npm v26.1.0\n"
 

@@ -109,6 +109,6 @@ async def _list_clients(page: Page, name: str) -> list[ClientView] | None:
     """Return the department's enabled clients for events, or None if they are unknown now."""
     try:
         clients = await Owner(page, subscription_url(name)).call(identity.list_event_clients)
-    except (NotPermitted, ServiceUnavailable):
+    except NotPermitted, ServiceUnavailable:
         return None
     return [client for client in clients if client["status"] == "enabled"]

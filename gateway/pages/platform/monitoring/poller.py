@@ -13,7 +13,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from chassis.diagnostics import process_status, status_checks
 from chassis.diagnostics.backlogs import Backlogs
@@ -46,10 +46,8 @@ GRACE_SECONDS: Final = 20.0
 FIRST_WAIT_SECONDS: Final = 1.0
 """How long a page waits for the services and Prometheus if it has nothing from them. They may be what has failed."""
 
-Value = TypeVar("Value")
 
-
-class _Source(Generic[Value]):
+class _Source[Value]:
     """A value that is loaded again when it is due, by one task at a time (single flight)."""
 
     def __init__(self, interval: float, now: Callable[[], datetime]) -> None:

@@ -7,7 +7,7 @@ import logging
 from collections.abc import Awaitable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Final, TypeVar
+from typing import Final
 
 from chassis.diagnostics.finding_records import from_record
 from chassis.diagnostics.findings import Finding, State, without_repeats
@@ -20,7 +20,6 @@ from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 
-Response = TypeVar("Response")
 
 TIMEOUT_SECONDS: Final = 5.0
 
@@ -66,11 +65,11 @@ async def read_registers(operator: Calls) -> list[RecordRegister]:
     return await _ask(operator.call(cases.list_record_registers)) or []
 
 
-async def _ask(call: Awaitable[Response]) -> Response | None:
+async def _ask[Response](call: Awaitable[Response]) -> Response | None:
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
             return await call
-    except (TimeoutError, ServiceUnavailable):
+    except TimeoutError, ServiceUnavailable:
         return None
     except InternalError as error:
         log.warning("a service could not list its findings: %s", error)

@@ -123,7 +123,7 @@ class ProgressKeys:
         try:
             encrypted = base64.b64decode(link + "=" * (-len(link) % 4), b"-_", validate=True)
             number, renewals, last = _LINK_PAYLOAD.unpack(self._link_cipher.decrypt(encrypted))
-        except (ValueError, DecryptionError, struct.error):
+        except ValueError, DecryptionError, struct.error:
             return None
         return Decoded(str(number), renewals) if filing_day(now).toordinal() <= last else None
 

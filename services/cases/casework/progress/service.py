@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from copy import copy
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 from chassis.db import rate_limits
 from chassis.domain.responses.cases import CaseView
@@ -16,8 +16,6 @@ from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core import clerk_reach
 from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.core.transaction import Transaction
-
-AnyCase = TypeVar("AnyCase", bound=CaseView)
 
 
 class ProgressEntrypoints(CasesBase):
@@ -76,7 +74,7 @@ class ProgressEntrypoints(CasesBase):
             rate_limits.remove_full(tx.session, tx.now)
             clerk_reach.prune_lookups(tx.session, tx.now)
 
-    def _with_code(self, tx: Transaction, case: AnyCase) -> AnyCase:
+    def _with_code[AnyCase: CaseView](self, tx: Transaction, case: AnyCase) -> AnyCase:
         """Add the progress code to the case if the caller may have it."""
         code = queries.code_for(tx, self._progress_keys(), case)
         if code is None:

@@ -28,7 +28,7 @@ class SigningEntrypoints(CasesBase):
         try:
             with self.transaction() as tx:
                 return commands.sign_among_several(tx, chosen["number"], chosen["id"], name)
-        except (NotFound, NotPermitted, ActionNotAllowed):
+        except NotFound, NotPermitted, ActionNotAllowed:
             return ProposalOutcome(number=chosen["number"], outcome="gone", cause=None)
         except UnreadableForm:
             return ProposalOutcome(number=chosen["number"], outcome="single", cause=None)

@@ -6,7 +6,7 @@ import re
 from collections import defaultdict
 from collections.abc import Collection
 from decimal import Decimal
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from chassis.formats.spreadsheets.cells import folded, plain_code, word
 from onehall.contracts.questions.conditional_documents import QUESTION
@@ -27,8 +27,6 @@ _SITUATION_NUMBER: Final = re.compile(r"^情形[0-9一二三四五六七八九�
 _EVERYBODY: Final = {"zh-Hans": "个人和单位", "en": "People and organisations"}
 _GUESSED: Final = "guessed"
 """The necessity of a material that is required only because the list does not say."""
-
-Entry = TypeVar("Entry")
 
 
 class GuideContents:
@@ -91,7 +89,7 @@ class GuideContents:
             text = text[: _MAX_TEXT - 1] + "…"
         return text
 
-    def _first(self, column: str, entries: list[Entry], count: int = _MAX_ENTRIES) -> list[Entry]:
+    def _first[Entry](self, column: str, entries: list[Entry], count: int = _MAX_ENTRIES) -> list[Entry]:
         if len(entries) > count:
             self._report.warn(
                 self._head.line,

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Hashable, Mapping, Sequence
-from typing import Final, Generic, TypeVar
-
-N = TypeVar("N", bound=Hashable)
+from typing import Final
 
 MAX_VISITS: Final = 500_000
 """The largest number of edges that the search visits. After that, the shortest cycle found so far is returned."""
 
 
-def shortest_cycle(graph: Mapping[N, Sequence[N]]) -> list[N]:
+def shortest_cycle[N: Hashable](graph: Mapping[N, Sequence[N]]) -> list[N]:
     """Return the nodes of the shortest cycle in order, without repeating the first; empty if there is no cycle.
 
     The search finds the shortest path from each node back to itself, then removes the node and everything that is no
@@ -29,7 +27,7 @@ def shortest_cycle(graph: Mapping[N, Sequence[N]]) -> list[N]:
     return best
 
 
-class _Core(Generic[N]):
+class _Core[N: Hashable]:
     """The part of a graph that may contain cycles: every node has a predecessor and a successor."""
 
     def __init__(self, graph: Mapping[N, Sequence[N]]) -> None:
@@ -77,7 +75,7 @@ class _Core(Generic[N]):
         return []
 
 
-def _path(came_from: Mapping[N, N], start: N, end: N) -> list[N]:
+def _path[N: Hashable](came_from: Mapping[N, N], start: N, end: N) -> list[N]:
     path = [end]
     while path[-1] != start:
         path.append(came_from[path[-1]])

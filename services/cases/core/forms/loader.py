@@ -7,17 +7,17 @@ import json
 import logging
 import uuid
 from collections.abc import Callable
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from chassis.crypto.encryption import DataCipher, DecryptionError
 from onehall.contracts.errors import UnreadableForm
 
 log = logging.getLogger(__name__)
 
-Stored: TypeAlias = str | None
+type Stored = str | None
 """The id and the ciphertext of a row of `case_forms` in hexadecimal, so that it fits into JSON rows, too."""
 
-Reader: TypeAlias = Callable[[DataCipher, Stored], dict[str, Any] | None]
+type Reader = Callable[[DataCipher, Stored], dict[str, Any] | None]
 """`read` or `read_or_none`."""
 
 _ID_BYTES: Final = 16

@@ -8,7 +8,7 @@ can have several texts (`entries.py`).
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Final, TypeAlias, TypedDict
+from typing import Final, TypedDict
 
 from chassis.crypto.encryption import DataCipher
 from chassis.domain.text_placeholders import ERASED, UNREADABLE
@@ -23,7 +23,7 @@ class Encrypted(TypedDict):
     content: str | None
 
 
-Stored: TypeAlias = Encrypted | str
+type Stored = Encrypted | str
 """A string is the column's own value: the text is empty, or its row of `case_texts` is missing."""
 
 

@@ -46,7 +46,7 @@ class AnswerKeys:
         for key in self._keys:
             try:
                 payload = json.loads(_decrypt(encrypted, _pair(key, evidence_id)))
-            except (JoseError, ValueError, TypeError, KeyError, RecursionError):
+            except JoseError, ValueError, TypeError, KeyError, RecursionError:
                 # the error is not logged, because its text may contain the answer
                 continue
             if isinstance(payload, dict):

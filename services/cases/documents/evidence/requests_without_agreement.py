@@ -40,7 +40,7 @@ def release_uncovered(transaction: TransactionFactory) -> int:
         with transaction() as tx:
             try:
                 commands.take_answer(tx.acting_as(SYSTEM), evidence, domain.Answer(domain.NEEDS_CITIZEN))
-            except (ActionNotAllowed, NotPermitted, NotFound):
+            except ActionNotAllowed, NotPermitted, NotFound:
                 # the request was answered or withdrawn in the meantime
                 continue
             source_commands.withdraw(tx.session, evidence, tx.now)

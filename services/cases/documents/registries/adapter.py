@@ -272,7 +272,7 @@ def _answer(question: Question, status: int, body: bytes, headers: Mapping[str, 
     try:
         payload = json.loads(body)
         result = Result(payload["result"])
-    except (ValueError, KeyError, TypeError, RecursionError):
+    except ValueError, KeyError, TypeError, RecursionError:
         raise QuestionFailed("unreadable") from None
     # a wrong URL also gives 404, and that must not count as "not found"
     if _OF_RESULT[result] != status:

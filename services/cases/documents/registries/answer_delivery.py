@@ -36,7 +36,7 @@ def deliver(tx: Transaction, claimed: ClaimedQuestion, answer: Answer) -> bool:
     successor_routing.route_to_successors(tx.session, handovers.load(tx.session).successors)
     try:
         evidence_commands.take_answer(tx, claimed.evidence, _given(answer, tx.now))
-    except (ActionNotAllowed, NotPermitted, NotFound):
+    except ActionNotAllowed, NotPermitted, NotFound:
         # the consent has ended
         return False
     return True

@@ -83,7 +83,7 @@ def prepare_licence_changes(
             failed[found.number] = "too-many"
         except NotPermitted:
             failed[found.number] = "not-permitted"
-        except (ActionNotAllowed, ItemNotOnline):
+        except ActionNotAllowed, ItemNotOnline:
             failed[found.number] = "not-offered"
     return {"failed": failed}
 

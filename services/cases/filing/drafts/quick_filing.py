@@ -74,7 +74,7 @@ def _try_fetch(tx: Transaction, draft_id: str, document: str) -> None:
     """Ask for a document that is useful but not necessary. Without it, the applicant fills in the form as usual."""
     try:
         evidence.consent(tx, draft_id, document, {})
-    except (ActionNotAllowed, InvalidInput):
+    except ActionNotAllowed, InvalidInput:
         return
 
 

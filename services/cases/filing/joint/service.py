@@ -29,7 +29,7 @@ class JointEntrypoints(CasesBase):
         begun = self._open_item(item, application.item_version)
         try:
             joint_filing = application_checks.prepare(self.catalogue, self.actor, application, self.places, begun)
-        except (InvalidInput, ItemVersionOutdated):
+        except InvalidInput, ItemVersionOutdated:
             with self.transaction() as tx:
                 before = commands.find_filed(tx, application)
                 if before is None:

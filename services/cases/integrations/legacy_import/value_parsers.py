@@ -81,7 +81,7 @@ def _made_of(parts: Mapping[str, str]) -> datetime | None:
     try:
         at = datetime(year, month, day, hour, minute, second, tzinfo=_zone(parts.get("zone") or ""))
         return at.astimezone(UTC) + timedelta(days=is_midnight)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -237,7 +237,7 @@ def require_time(text: str, pointer: str, now: datetime) -> datetime:
     """Return a past time in UTC from RFC 3339 text."""
     try:
         time = datetime.fromisoformat(text.upper()).astimezone(UTC) if _TIME.fullmatch(text) else None
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         time = None
     if time is None:
         raise InvalidInput([field_error(pointer, "time", None)])

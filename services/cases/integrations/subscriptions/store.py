@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import fields
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import (
     ARRAY,
@@ -42,8 +42,6 @@ from services.cases.integrations.subscriptions.domain import (
     without_ratings,
 )
 from services.cases.integrations.subscriptions.filters import filter_from_dict, filter_to_dict
-
-T = TypeVar("T", Subscription, Agreement)
 
 # delete the oldest first, so that their owner always finds the newest subscription of a name; those with a webhook stay
 # until the webhook is deleted
@@ -341,7 +339,7 @@ def _active_agreement(grantee: str, reference: str) -> Update:
     )
 
 
-def _from_row(kind: type[T], row: Row[*tuple[Any, ...]]) -> T:
+def _from_row[T: (Subscription, Agreement)](kind: type[T], row: Row[*tuple[Any, ...]]) -> T:
     values = {field.name: row._mapping[field.name] for field in fields(kind)}
     values["filter"] = filter_from_dict(values["filter"])
     return kind(**values)

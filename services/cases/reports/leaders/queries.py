@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Sequence
 from datetime import date
-from typing import Any, Final, TypeVar, cast
+from typing import Any, Final, cast
 
 from chassis.domain.responses.case_report import HISTORY_MONTHS, CaseReport, DepartmentRow, RegionRow, ReportFinding
 from chassis.domain.working_days import day_of
@@ -31,8 +31,6 @@ from services.cases.reports.statistics.params import read_month
 from services.cases.rules.validation import field_error, require_text
 
 _ACTION: Final = "get_case_report"
-
-_Key = TypeVar("_Key", bound=Hashable)
 
 
 def get_report(tx: Transaction, month: object = None, region: object = None) -> CaseReport:
@@ -111,11 +109,11 @@ def _choose_region(actor: Actor, requested: object) -> str | None:
     return RegionCode(region).short if region else None
 
 
-def _group(
-    sums: store.Sums, open_cases: Sequence[statistics.OpenCount], find_key: Callable[[Any], _Key | None]
-) -> dict[_Key, Tally]:
+def _group[Key: Hashable](
+    sums: store.Sums, open_cases: Sequence[statistics.OpenCount], find_key: Callable[[Any], Key | None]
+) -> dict[Key, Tally]:
     """Rows without a key are left out."""
-    tallies: dict[_Key, Tally] = defaultdict(Tally)
+    tallies: dict[Key, Tally] = defaultdict(Tally)
     for name, rows in (*sums._asdict().items(), ("open", open_cases)):
         for row in rows:
             if (key := find_key(row)) is not None:

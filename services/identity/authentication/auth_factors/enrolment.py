@@ -83,7 +83,7 @@ def save_totp(tx: Transaction, subject: str, encrypted: str, code: str) -> None:
 def _decrypt_offer(cipher: Cipher, subject: str, encrypted: str, now: datetime) -> str | None:
     try:
         until, _, secret = cipher.decrypt(bytes.fromhex(encrypted), _associated_data(subject)).decode().partition(".")
-    except (ValueError, DecryptionError):
+    except ValueError, DecryptionError:
         return None
     return secret if now.timestamp() < int(until) else None
 

@@ -144,7 +144,7 @@ def verify_and_save(tx: Transaction, begun: Any | None, subject: str, new: NewPa
             expected_origin=party.origin,
             require_user_verification=True,
         )
-    except (WebAuthnException, ValueError, KeyError, TypeError):
+    except WebAuthnException, ValueError, KeyError, TypeError:
         raise _not_accepted() from None
     row = {
         "id": bytes_to_base64url(verified.credential_id),
@@ -175,7 +175,7 @@ def _transports(parsed: dict[str, Any]) -> list[str]:
 def parse(credential: str) -> dict[str, Any]:
     try:
         parsed = json.loads(credential) if len(credential) <= _MAX_CREDENTIAL else None
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         parsed = None
     if not isinstance(parsed, dict):
         raise _not_accepted()

@@ -47,7 +47,7 @@ def decrypt(cipher: Cipher, encrypted: str, now: datetime) -> UpstreamResponse |
     """Decrypt a response and return it. Return None unless it was encrypted with this key a moment ago."""
     try:
         response = unpack(cipher.decrypt(base64.urlsafe_b64decode(encrypted)))
-    except (ValueError, DecryptionError):
+    except ValueError, DecryptionError:
         return None
     return response if now - LIFETIME < response.answered_at < now + LIFETIME else None
 

@@ -76,7 +76,7 @@ async def fetch(http: httpx2.AsyncClient, method: str, url: str, **request: Any)
 def as_json(status: int, content: bytes) -> JsonResponse:
     try:
         found = json.loads(content)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise Unreadable(f"no-json-{status}") from None
     if not isinstance(found, dict):
         raise Unreadable(f"no-object-{status}")

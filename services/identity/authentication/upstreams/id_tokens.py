@@ -112,7 +112,7 @@ def _signed(token: str, keys: list[dict[str, Any]]) -> dict[str, Any] | None:
     """Return the claims of the token if one of these keys has signed it. Otherwise return None."""
     try:
         header = jws.extract_compact(token.encode(), registry=_REGISTRY).headers()
-    except (JoseError, ValueError, TypeError, KeyError, RecursionError):
+    except JoseError, ValueError, TypeError, KeyError, RecursionError:
         raise WrongToken("format") from None
     algorithm = header.get("alg") if isinstance(header, dict) else None
     if not isinstance(algorithm, str) or algorithm not in ALGORITHMS:
@@ -124,7 +124,7 @@ def _signed(token: str, keys: list[dict[str, Any]]) -> dict[str, Any] | None:
             continue
         try:
             return dict(jwt.decode(token, _read(key), registry=_REGISTRY).claims)
-        except (JoseError, ValueError, TypeError, KeyError):
+        except JoseError, ValueError, TypeError, KeyError:
             continue
     return None
 

@@ -15,7 +15,7 @@ import logging
 from collections.abc import Callable, Collection, Coroutine, Mapping
 from dataclasses import replace
 from datetime import datetime
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 import httpx2
 
@@ -58,8 +58,6 @@ log = logging.getLogger(__name__)
 MAX_SESSION_LENGTH = 2_500
 """The maximum length of an encrypted ID token that is stored in a cookie. Without the token, the upstream asks the
 person before it signs them out."""
-
-ResultT = TypeVar("ResultT")
 
 
 class StaffRules(Protocol):
@@ -277,7 +275,9 @@ class UpstreamRequestHandler:
         callback = f"{self._call().configuration.base_url}/login/from/{name}"
         return SignIn(state, callback, nonce, verifier, is_fresh, locale)
 
-    def _run(self, row: UpstreamRow, request: Coroutine[Any, Any, ResultT], *, is_ours: bool = True) -> ResultT:
+    def _run[ResultT](
+        self, row: UpstreamRow, request: Coroutine[Any, Any, ResultT], *, is_ours: bool = True
+    ) -> ResultT:
         """Call the upstream, and record whether it works. `is_ours` is false if the response came with the browser:
         everybody can invent an error there."""
         part = dependency_health.upstream(row.name)
@@ -309,7 +309,7 @@ class UpstreamRequestHandler:
         return {"outcome": error.word, "failure": failure}
 
 
-async def _with_timeout(request: Coroutine[Any, Any, ResultT]) -> ResultT:
+async def _with_timeout[ResultT](request: Coroutine[Any, Any, ResultT]) -> ResultT:
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
             return await request

@@ -30,7 +30,7 @@ def make_link(keys: Keys, base_url: str, name: str, now: datetime) -> str:
 def is_valid(keys: Keys, name: str, trial_token: str, now: datetime) -> bool:
     try:
         until = json.loads(keys.cipher(_PURPOSE).decrypt(_decoded(trial_token), name.encode()))
-    except (ValueError, DecryptionError):
+    except ValueError, DecryptionError:
         return False
     return now < datetime.fromisoformat(until)
 
@@ -72,7 +72,7 @@ def encrypt_session(keys: Keys, session: str | None) -> str | None:
 def decrypt_session(keys: Keys, encrypted: str) -> str | None:
     try:
         return keys.cipher(_SESSIONS).decrypt(_decoded(encrypted)).decode()
-    except (ValueError, DecryptionError):
+    except ValueError, DecryptionError:
         return None
 
 

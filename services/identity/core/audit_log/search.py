@@ -131,7 +131,7 @@ def _require_filters(wanted: LogFilters) -> Filters:
 def _require_time(name: str, value: str | None) -> datetime | None:
     try:
         return datetime.fromisoformat(value).astimezone(UTC) if value else None
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise _invalid(name) from None
 
 

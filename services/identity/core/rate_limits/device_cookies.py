@@ -64,7 +64,7 @@ def _encrypt(cipher: Cipher, device: Device) -> str:
 def _decrypt(cipher: Cipher, part: str) -> Device | None:
     try:
         content = cipher.decrypt(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
-    except (ValueError, DecryptionError):
+    except ValueError, DecryptionError:
         return None
     device_id, username, since = json.loads(content)
     return Device(device_id, username, datetime.fromisoformat(since))

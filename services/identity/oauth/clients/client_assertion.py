@@ -40,7 +40,7 @@ def claimed_client(assertion: str) -> str | None:
     try:
         payload = jws.extract_compact(to_bytes(assertion)).payload
         claims = json.loads(payload)
-    except (JoseError, ValueError, TypeError, RecursionError):
+    except JoseError, ValueError, TypeError, RecursionError:
         return None
     subject = claims.get("sub") if isinstance(claims, dict) else None
     return subject if isinstance(subject, str) and is_text(subject) else None
@@ -53,7 +53,7 @@ def read_assertion(client: Client, assertion: str, audiences: frozenset[str], no
         raise AssertionInvalid
     try:
         claims = jwt.decode(assertion, read_keys(client.jwks), ALGORITHMS).claims
-    except (JoseError, ValueError, TypeError):
+    except JoseError, ValueError, TypeError:
         # joserfc raises `TypeError` if `crit` is not a list
         raise AssertionInvalid from None
     jti = claims.get("jti")

@@ -83,7 +83,7 @@ def _require_readable(key: dict[str, Any]) -> None:
         raise ClientKeysInvalid(f"the kid of a key must be text of {MAX_KID} characters at most")
     try:
         read = _read(key)
-    except (JoseError, ValueError, TypeError, KeyError):
+    except JoseError, ValueError, TypeError, KeyError:
         raise ClientKeysInvalid("a key cannot be read: it must be an EC key on P-256, or an RSA key") from None
     if isinstance(read, RSAKey) and read.raw_value.key_size not in RSA_BITS:
         raise ClientKeysInvalid(f"an RSA key must have {RSA_BITS.start} to {RSA_BITS.stop - 1} bits")

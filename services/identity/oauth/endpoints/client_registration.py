@@ -146,7 +146,7 @@ def _document(request: HttpRequest) -> dict[str, Any]:
     try:
         # some clients write a byte order mark at the beginning, which may be ignored (RFC 8259, section 8.1)
         document = json.loads(request.body.removeprefix("\ufeff"))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise MetadataInvalid("The body must be JSON.") from None
     if not isinstance(document, dict):
         raise MetadataInvalid("The body must be a JSON object.")

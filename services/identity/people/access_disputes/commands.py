@@ -82,5 +82,5 @@ def record_reading(tx: Transaction, account: str) -> None:
 def _require_id(what: str, text: str) -> str:
     try:
         return str(uuid.UUID(text))
-    except (ValueError, AttributeError, TypeError):
+    except ValueError, AttributeError, TypeError:
         raise NotFound(what, "") from None

@@ -100,6 +100,6 @@ def _encrypt(keys: Keys, purpose: str, content: dict[str, Any]) -> str:
 def _decrypt(keys: Keys, purpose: str, encrypted: str) -> dict[str, Any] | None:
     try:
         content: dict[str, Any] = json.loads(keys.cipher(purpose).decrypt(base64.urlsafe_b64decode(encrypted)))
-    except (ValueError, DecryptionError):
+    except ValueError, DecryptionError:
         return None
     return content

@@ -54,7 +54,7 @@ class County:
     def can_open(self, hall):
         try:
             case_file.get_case(self.at(hall), self.number)
-        except (NotFound, NotPermitted):
+        except NotFound, NotPermitted:
             return False
         return True
 

@@ -31,7 +31,7 @@ def read_environ(process: psutil.Process) -> str:
     result is empty for a process that has just ended, as a server's workers do."""
     try:
         return (Path("/proc") / str(process.pid) / "environ").read_text(errors="replace")
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return ""
 
 

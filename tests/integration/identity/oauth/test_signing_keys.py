@@ -79,7 +79,7 @@ def kids(driver, alg="ES256"):
 def is_verified_by(token, key_set):
     try:
         jwt.decode(token, key_set, ["ES256", "RS256"])
-    except (JoseError, ValueError):
+    except JoseError, ValueError:
         return False
     return True
 

@@ -200,7 +200,7 @@ def completes_handshake(client: Callable[[int], None], certificate: Path) -> boo
         connection.settimeout(SLOW)
         try:
             context.wrap_socket(connection, server_side=True).close()
-        except (ssl.SSLError, ConnectionError):
+        except ssl.SSLError, ConnectionError:
             return False
         return True
 

@@ -27,7 +27,7 @@ def run_concurrently(*acts: Callable[[], dict[str, Any]]) -> Counter[str]:
     def outcome(act: Callable[[], dict[str, Any]]) -> str:
         try:
             response = act()
-        except (SessionEnded, SignInRefused):
+        except SessionEnded, SignInRefused:
             return TOO_LATE
         return str(response.get("subject") or response.get("refused") or response.get("next") or "asked")
 
