@@ -43,12 +43,13 @@ def read_guide(code, *materials):
 RECORD = read_guide("record", "申请人身份证", "备案表")
 CARD, SHEET = RECORD["documents"]
 ON = {"automatic": {}, "result": {"effect": "decides"}}
+SUBJECT = {"application_subject": "幸福路5号"}
 INVOICE = {"asks": {"发票": {"invoice": "发票号码"}}, "counts_once": [{"answers": ["invoice"]}]}
 AGE = {"field": "birth_date", "age": {"from": 60}, "otherwise": "未满60岁"}
 DUES = {"name": "缴费记录", "source": "platform", "proofs": ["dues"]}
 GUIDES = [
     RECORD | ON | {"automatic": {"unread": [SHEET]}},
-    read_guide("manual", "申请人身份证", "备案表"),
+    read_guide("manual", "申请人身份证", "备案表") | {"result": {"is_about_applicant_only": True}},
     read_guide("untouched"),
     read_guide("plain") | ON,
     read_guide("paper") | ON | {"result": {"name": "备案回执", "form": "record", "effect": "decides"}},
@@ -342,7 +343,7 @@ def test_filing_again_undoes_no_revocation_and_overtakes_no_officer(city):
 def test_other_services_pay_no_statement(city, monkeypatch):
     def count():
         ann = Applicant(city)
-        draft = ann.begin("untouched")
+        draft = ann.begin("untouched", **SUBJECT)
         with counting(city.database) as statements:
             ann.submit(draft)
         return len(statements)
