@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import gzip
 import os
 import re
 import tarfile
 import zlib
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
+from itertools import chain
 from pathlib import Path
 from typing import IO, Final, Protocol, cast
 
@@ -16,6 +16,7 @@ CHUNK: Final = 64 * 1024
 _FILE_ID: Final = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _OBJECT: Final = re.compile(rf"{_FILE_ID.pattern}/[0-9]{{12}}-[0-9a-f]{{16}}(\.[0-9a-f]{{12}})?")
 """The only names that `gateway.files.store` reads and writes. That module is too slow to import."""
+_GZIP_FORMAT: Final = 16 + zlib.MAX_WBITS
 _GZIP_HEADER: Final = b"\x1f\x8b\x08\x00\x00\x00\x00\x00"
 
 Visitor = Callable[[str, Iterator[bytes]], None]
@@ -88,7 +89,7 @@ class _GzipMembers:
         self._pending = b""
 
     def open_next(self) -> bool:
-        self._inflater = zlib.decompressobj(16 + zlib.MAX_WBITS)
+        self._inflater = zlib.decompressobj(_GZIP_FORMAT)
         return self._fill()
 
     def read(self, size: int) -> bytes:
@@ -127,20 +128,22 @@ def write_archive(store: Path, file_ids: Iterable[str], output: IO[bytes]) -> No
     """
     for name in list_objects(store, file_ids):
         # people delete files during a backup
-        with suppress(FileNotFoundError), (store / name).open("rb") as file, _open_member(output) as member:
+        with suppress(FileNotFoundError), (store / name).open("rb") as file:
             status = os.fstat(file.fileno())
             entry = tarfile.TarInfo(f"./{name}")
             entry.size = status.st_size
             entry.mtime = int(status.st_mtime)
-            member.write(entry.tobuf())
-            member.writelines(_read_stream(file))
-            member.write(bytes(-entry.size % tarfile.BLOCKSIZE))
-    with _open_member(output) as member:
-        member.write(bytes(2 * tarfile.BLOCKSIZE))
+            padding = bytes(-entry.size % tarfile.BLOCKSIZE)
+            _write_member(chain([entry.tobuf()], _read_stream(file), [padding]), output)
+    _write_member([bytes(2 * tarfile.BLOCKSIZE)], output)
 
 
-def _open_member(output: IO[bytes]) -> gzip.GzipFile:
-    return gzip.GzipFile(filename="", mode="wb", compresslevel=0, fileobj=output, mtime=0)
+def _write_member(chunks: Iterable[bytes], output: IO[bytes]) -> None:
+    """`gzip` would collect the chunks in a buffer of its own, and need 3 MB for each member."""
+    deflater = zlib.compressobj(zlib.Z_NO_COMPRESSION, wbits=_GZIP_FORMAT)
+    for chunk in chunks:
+        output.write(deflater.compress(chunk))
+    output.write(deflater.flush())
 
 
 def find_store() -> Path | None:
