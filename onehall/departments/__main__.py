@@ -72,7 +72,10 @@ def main(
 
     try:
         credentials = credentials_of(issuer, client_id, client_secret_file)
-        dedupe: Dedupe = SqliteDedupe(dedupe_file) if dedupe_file else MemoryDedupe()
+        dedupe: Dedupe = MemoryDedupe()
+        if dedupe_file:
+            dedupe = SqliteDedupe(dedupe_file)
+            click.get_current_context().call_on_close(dedupe.close)
         queue = subscription_queue(department, subscription).name
         subscriber = Subscriber(amqp_uri, queue, dedupe, credentials=credentials)
         subscriber.run(print_event)

@@ -10,6 +10,7 @@ from __future__ import annotations
 import sqlite3
 from collections import OrderedDict
 from collections.abc import Callable
+from contextlib import ExitStack
 from datetime import timedelta
 from pathlib import Path
 from time import time
@@ -104,8 +105,13 @@ class SqliteDedupe:
         self._now = now
         self._added = 0
         try:
-            self._connection = self._open(Path(path))
-            self._prune()
+            Path(path).parent.mkdir(parents=True, exist_ok=True)
+            self._connection = sqlite3.connect(Path(path), isolation_level=None)
+            with ExitStack() as on_error:
+                on_error.callback(self.close)
+                self._prepare(self._connection)
+                self._prune()
+                on_error.pop_all()
         except (OSError, sqlite3.Error) as error:
             raise FileNotUsable(f"handled events cannot be saved in {path}: {error}") from error
 
@@ -136,9 +142,7 @@ class SqliteDedupe:
         self._connection.close()
 
     @staticmethod
-    def _open(path: Path) -> sqlite3.Connection:
-        path.parent.mkdir(parents=True, exist_ok=True)
-        connection = sqlite3.connect(path, isolation_level=None)
+    def _prepare(connection: sqlite3.Connection) -> None:
         # NORMAL does not wait for the disk after each event. If the process is killed, nothing is lost. After a power
         # cut, the last few events may be missing here, and are then handled a second time
         connection.execute("PRAGMA journal_mode = WAL")
@@ -150,7 +154,6 @@ class SqliteDedupe:
         connection.execute(
             "CREATE TABLE IF NOT EXISTS first_queue (id INTEGER PRIMARY KEY CHECK (id = 1), queue TEXT NOT NULL)"
         )
-        return connection
 
     def _prune(self) -> None:
         self._connection.execute("DELETE FROM handled WHERE at < ?", (self._now() - self._keep.total_seconds(),))

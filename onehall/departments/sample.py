@@ -21,6 +21,7 @@ import sys
 import threading
 import time
 from collections.abc import Sequence
+from contextlib import closing
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -218,21 +219,22 @@ def tell(api: Api, decision: sqlite3.Row, note_key: str | None = None, file_key:
 
 
 def keep_sending(credentials: ClientCredentials) -> None:
-    database, api = open_database(), Api(credentials)
-    next_poll = time.monotonic()
-    while True:
-        has_sent = False
-        try:
-            has_sent = send(database, api)
-            if time.monotonic() >= next_poll:
-                next_poll = time.monotonic() + PHOTO_POLL_SECONDS
-                poll_photos(database, api)
-        except BusError as error:
-            log.warning("%s", error)
-        except Exception:  # such as a full disk: decisions wait, and are not lost
-            log.exception("decisions cannot be sent now")
-        if not has_sent:
-            time.sleep(PAUSE_SECONDS)
+    api = Api(credentials)
+    with closing(open_database()) as database:
+        next_poll = time.monotonic()
+        while True:
+            has_sent = False
+            try:
+                has_sent = send(database, api)
+                if time.monotonic() >= next_poll:
+                    next_poll = time.monotonic() + PHOTO_POLL_SECONDS
+                    poll_photos(database, api)
+            except BusError as error:
+                log.warning("%s", error)
+            except Exception:  # such as a full disk: decisions wait, and are not lost
+                log.exception("decisions cannot be sent now")
+            if not has_sent:
+                time.sleep(PAUSE_SECONDS)
 
 
 @click.group()
@@ -260,22 +262,27 @@ def run(amqp_uri: str, issuer: str | None, client_id: str | None, client_secret_
 
 def receive(amqp_uri: str, credentials: ClientCredentials) -> None:
     """Take the cases of this system until the process is stopped."""
-    database, api = open_database(), Api(credentials)
-    subscription = api.create_subscription({"name": SUBSCRIPTION})
-    while subscription["status"] == "starting":
-        time.sleep(PAUSE_SECONDS)
-        subscription = api.get_subscription(SUBSCRIPTION)
-    # those that it got while there was no subscription
-    save_open_cases(database, api)
-    # skip the events of our own actions
-    subscriber = Subscriber(amqp_uri, str(subscription["queue"]), tries=None, credentials=credentials, skip_own=True)
-    subscriber.run(partial(take, database, api))
+    api = Api(credentials)
+    with closing(open_database()) as database:
+        subscription = api.create_subscription({"name": SUBSCRIPTION})
+        while subscription["status"] == "starting":
+            time.sleep(PAUSE_SECONDS)
+            subscription = api.get_subscription(SUBSCRIPTION)
+        # those that it got while there was no subscription
+        save_open_cases(database, api)
+        # skip the events of our own actions
+        subscriber = Subscriber(
+            amqp_uri, str(subscription["queue"]), tries=None, credentials=credentials, skip_own=True
+        )
+        subscriber.run(partial(take, database, api))
 
 
 @main.command("list")
 def list_desk() -> None:
     """List the cases that wait for an official."""
-    for case in open_database().execute("SELECT * FROM desk LEFT JOIN photos USING (number) ORDER BY number"):
+    with closing(open_database()) as database:
+        cases = database.execute("SELECT * FROM desk LEFT JOIN photos USING (number) ORDER BY number").fetchall()
+    for case in cases:
         photo = case["state"] and f"photo {case['state']}"
         click.echo("  ".join(filter(None, (case["number"], case["item"], case["status"], photo, case["refusal"]))))
 
@@ -300,8 +307,9 @@ def decide_one(number: str, action: str, official: tuple[str, str], **more: Any)
     """Do an action on a case, such as `accept_and_approve`, `accept_and_refuse` or `ask_for_photo`."""
     if action in NEED_REASON and not (more["reason"] or "").strip():
         raise click.UsageError(f"{action} needs --reason, which the applicant reads. --note is only for colleagues")
-    if not decide(open_database(), number, action, official, **more):
-        sys.exit(f"{number} waits for no decision: see `list`")
+    with closing(open_database()) as database:
+        if not decide(database, number, action, official, **more):
+            sys.exit(f"{number} waits for no decision: see `list`")
 
 
 if __name__ == "__main__":
