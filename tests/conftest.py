@@ -10,6 +10,7 @@ from pathlib import Path
 import hypothesis
 import pytest
 import trustme
+from hypothesis.internal import entropy
 from hypothesis.internal.conjecture import providers
 
 from chassis.observability import dependency_health
@@ -58,6 +59,8 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> ShardSche
 def pytest_collection() -> Generator[None, object, object]:
     """Exclude the collected tests from garbage collection, from the start. There are thousands of them, and searching
     them again and again took half of the time."""
+    # Hypothesis asks the collector who refers to its random generator, and would not find a frozen object
+    entropy._ensure_hypothesis_global_random()
     gc.disable()
     try:
         return (yield)
