@@ -45,7 +45,7 @@ def is_same_name(one: str, other: str) -> bool:
     # Chan Tai Man is Chan Taiman, but Jin Gan is not Jing An
     if not (ours.breaks <= theirs.breaks or theirs.breaks <= ours.breaks):
         return False
-    return all(map(_is_same_letter, ours.letters, theirs.letters, strict=False))
+    return all(map(_is_same_letter, ours.letters, theirs.letters, strict=True))
 
 
 def name_key(name: str) -> str:

@@ -2,9 +2,8 @@
 
 Nothing here may import the service, Nameko or a driver at the top: `run` patches the standard library first.
 
-On later patch releases of Python 3.13, eventlet prints `1 RLock(s) were not greened` when a service starts. The warning
-is harmless. The lock belongs to `threading._DeleteDummyThreadOnDel.__del__`, which never yields while it holds the
-lock.
+When a service starts, eventlet prints `1 RLock(s) were not greened`. The warning is harmless. The lock belongs to
+`threading._DeleteDummyThreadOnDel.__del__`, which never yields while it holds the lock.
 """
 
 from __future__ import annotations

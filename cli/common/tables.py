@@ -160,8 +160,8 @@ def _fit(table: Mapping[Column, Sequence[str]], width: int) -> list[int] | None:
 
 
 def _format_row(cells: Sequence[str], widths: Sequence[int]) -> Iterator[str]:
-    for parts in zip_longest(*map(_wrap, cells, widths, strict=False), fillvalue=""):
-        yield _GAP.join(map(_pad, parts, widths, strict=False)).rstrip()
+    for parts in zip_longest(*map(_wrap, cells, widths, strict=True), fillvalue=""):
+        yield _GAP.join(map(_pad, parts, widths, strict=True)).rstrip()
 
 
 def _format_blocks(table: Mapping[Column, Sequence[str]], width: int) -> Iterator[str]:

@@ -46,10 +46,10 @@ def _to_der(text: bytes) -> bytes:
 
 
 def apply_policy(context: ssl.SSLContext) -> ssl.SSLContext:
-    """Make a context verify certificates in the same way on every version of Python, and return it.
+    """Make a context verify certificates in our way, whoever has created it, and return it.
 
-    Python 3.13 changed two defaults. It accepts an intermediate CA as the trust anchor, which we keep. It also refuses
-    a CA without the key usage extension, but that is what plain `openssl req -x509` creates, so many cities have one.
+    An intermediate CA is accepted as the trust anchor. So is a CA without the key usage extension, which Python refuses
+    by default: that is what plain `openssl req -x509` creates, so many cities have one.
     """
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT

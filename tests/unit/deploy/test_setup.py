@@ -66,16 +66,16 @@ def test_changed_source_invalidates_the_build(tmp_path: Path) -> None:
 def test_environment_is_outdated_after_a_system_python_upgrade(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(BuildStamp, "is_current", lambda _: True)
-    for folder in ("usr", ".venv/bin", ".venv/lib/python3.11"):
+    for folder in ("usr", ".venv/bin", ".venv/lib/python3.14"):
         Path(folder).mkdir(parents=True)
-    Path("usr/python3.11").touch()
+    Path("usr/python3.14").touch()
     Path(environment.PYTHON).symlink_to(tmp_path / "usr" / "python3")
-    Path("usr/python3").symlink_to("python3.11")
+    Path("usr/python3").symlink_to("python3.14")
     assert environment.is_current()
-    Path("usr/python3.11").rename("usr/python3.13")
+    Path("usr/python3.14").rename("usr/python3.15")
     assert not environment.is_current()
     Path("usr/python3").unlink()
-    Path("usr/python3").symlink_to("python3.13")
+    Path("usr/python3").symlink_to("python3.15")
     assert not environment.is_current()
 
 

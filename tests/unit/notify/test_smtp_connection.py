@@ -160,7 +160,7 @@ def test_nobody_gets_an_empty_mail_if_the_server_still_has_another_sender(server
 def test_a_mail_has_its_text_however_python_writes_the_commands(
     server: Server, line: SmtpConnection, monkeypatch: pytest.MonkeyPatch, word: str
 ) -> None:
-    """Python 3.12 writes `TO:`, and 3.13.0 `to:`."""
+    """SMTP ignores the case of commands, and releases of `smtplib` differ in it."""
 
     def rcpt(self: smtplib.SMTP, recip: str, options: Sequence[str] = ()) -> tuple[int, bytes]:
         self.putcmd("rcpt", f"{word}:{smtplib.quoteaddr(recip)}")

@@ -31,7 +31,7 @@ def compile_steps(written: Sequence[str | Step]) -> list[Step]:
         _usual("apply", "applicant", "accept"),
         _usual("accept", "clerk", "correct", codes[0]),
         _usual("correct", "applicant", "accept"),
-        *map(_step, own, codes, following, strict=False),
+        *map(_step, own, codes, following, strict=True),
         _usual("issue", "platform"),
         _usual("refuse", "officer"),
     ]

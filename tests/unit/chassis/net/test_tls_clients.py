@@ -1,7 +1,7 @@
 """Every client trusts a city's own CA in `SSL_CERT_FILE`, and refuses another CA or a certificate for another host.
 
 The server only does the handshake. A client completes it only if it accepts the certificate, so one server can test all
-protocols. The CA has no key usage, which Python 3.13 refuses by default.
+protocols. The CA has no key usage, which Python refuses by default.
 """
 
 from __future__ import annotations

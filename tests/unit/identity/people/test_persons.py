@@ -42,8 +42,7 @@ values = st.one_of(
     ["O", "买买提·吐尔逊", "བསྟན་འཛིན།", "ئابدۇرەھىم", "ශ්\u200dරීමාලි", "Jean-Luc O’Connor", "李\U0002ebf0", "\U00031350明"],
 )
 def test_names_in_any_script_are_accepted(name):
-    """The last two names have characters that Unicode has added for people's names. Python 3.11 does not know them
-    yet."""
+    """The last two names have characters that Unicode has added for people's names."""
     assert is_name(name)
 
 
