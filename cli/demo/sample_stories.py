@@ -123,7 +123,7 @@ class Year:
         yield _at(day + timedelta(days=days), 16)
         if days > 1:
             self._work.run_clock(case)
-        if item in FROM_GUIDES:
+        if item in FROM_GUIDES or item == MEALS:
             self._work.approve_draft(case)
         else:
             self._work.approve(case)
