@@ -74,7 +74,7 @@ def _can_take(tx: Transaction, account: str, case: Case | None, takers: Mapping[
     """`takers` says of each account that is competent for the case whether it is a system."""
     if case is None or account not in takers:
         return False
-    if takers[account] and not can_assign_to_system(tx, case, account):
+    if takers[account] and not can_assign_to_system(tx, case):
         return False
     return not step_rules.is_barred(account, case, tx.item(case.item, case.item_version).procedure)
 

@@ -69,8 +69,7 @@ def _lacks_signer(tx: Transaction, case: Case) -> bool:
     """A department's own system has its own chain of signatures."""
     if tx.actor.program is not None:
         return False
-    requirement = find_requirement(tx, case)
-    return requirement.needs_signature and tx.actor.subject not in requirement.signers
+    return find_requirement(tx, case).lacks_signer(tx.actor.subject)
 
 
 def _is_supervisor(tx: Transaction, case: Case) -> bool:

@@ -11,12 +11,19 @@ from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
 
-def can_assign_to_system(tx: Transaction, case: Case, system: str) -> bool:
-    """Return whether the actor may. Under a rule only a signer may, unless the system is chosen for the service."""
-    if tx.catalogue.systems.get(case.item) == system or not _can_handler_decide(tx, case):
-        return True
-    requirement = find_requirement(tx, case)
-    return not requirement.needs_signature or tx.actor.subject in requirement.signers
+def can_assign_to_system(tx: Transaction, case: Case) -> bool:
+    """Return whether the actor may. Under a rule only a signer may, even if the system is chosen for the service: like
+    a lowered level, that choice holds only for cases filed afterwards."""
+    return not _can_handler_decide(tx, case) or not find_requirement(tx, case).lacks_signer(tx.actor.subject)
+
+
+def can_give_open_cases(tx: Transaction, items: Iterable[ServiceItem]) -> bool:
+    """Return whether the actor is a signer of each of these services that needs a signature today."""
+    book = rule_store.load_book(tx.session)
+    for item in items:
+        if book.find_requirement(describe_work(item), tx.places.successors).lacks_signer(tx.actor.subject):
+            return False
+    return True
 
 
 def announce_choice(tx: Transaction, items: Iterable[ServiceItem], system: str) -> None:

@@ -38,6 +38,10 @@ class Requirement:
     def needs_review(self) -> bool:
         return self.level is Level.REVIEWED
 
+    def lacks_signer(self, account: str) -> bool:
+        """Return whether a signature is needed that this person cannot give."""
+        return self.needs_signature and account not in self.signers
+
 
 @dataclass(frozen=True, slots=True)
 class Named:

@@ -21,7 +21,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import bulk_store
 from services.cases.core import store as cases
 from services.cases.core.handling import assignable_officers
-from services.cases.core.signing.case_systems import announce_choice
+from services.cases.core.signing.case_systems import announce_choice, can_assign_to_system, can_give_open_cases
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.case_systems import store
 from services.cases.integrations.case_systems.officer_scope import own_items, scope_of
@@ -59,6 +59,8 @@ def choose_system(tx: Transaction, items: object, system: str | None, with_open:
         known = _require_system(tx, system)
         if any(not known.serves(item.region) for item in chosen.values()):
             raise InvalidInput([field_error("/system", "systemRegion", True)])
+        if with_open and not can_give_open_cases(tx, chosen.values()):
+            raise InvalidInput([field_error("/open", "openBySigner", True)])
         announce_choice(tx, chosen.values(), system)
         store.choose(tx.session, list(chosen), system)
     catalogue.increment_revision(tx.session)
@@ -152,7 +154,9 @@ def _move(tx: Transaction, key: str, job: dict[str, Any]) -> dict[str, Any]:
 def _change(tx: Transaction, case: Case, system: str, *, is_given: bool) -> Change | None:
     if not is_given:
         return change_by(tx, case, "release") if case.assignee == system else None
-    change = change_by(tx, case, "assign", Details(to=system)) if case.assignee is None else None
+    if case.assignee is not None or not can_assign_to_system(tx, case):
+        return None
+    change = change_by(tx, case, "assign", Details(to=system))
     try:
         return assignable_officers.assigned_to_colleague(tx, change) if change is not None else None
     except InvalidInput:

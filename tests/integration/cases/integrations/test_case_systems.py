@@ -78,8 +78,8 @@ class SystemDriver(Driver):
         with self.database.transaction() as session:
             return session.execute(text("SELECT assignee FROM cases WHERE number = :n"), {"n": number}).scalar_one()
 
-    def choose(self, system, **kwargs):
-        with self.transaction(SUPERVISOR) as tx:
+    def choose(self, system, actor=SUPERVISOR, **kwargs):
+        with self.transaction(actor) as tx:
             return systems.choose_system(tx, [ITEM], system and system.subject, **kwargs)
 
 
@@ -366,12 +366,29 @@ def test_under_a_signing_rule_only_a_signer_assigns_a_single_case_to_a_system(of
     assert (office.assignee_of(first), office.assignee_of(second)) == (system, system)
 
 
+@pytest.mark.attack("officers get around their office's signing rule")
+def test_choosing_a_system_takes_no_earlier_case_from_the_signers(office):
+    office.poll()
+    set_rule(office.database, signers=["head"])
+    earlier = office.file()
+    with pytest.raises(InvalidInput, match="openBySigner"):
+        office.choose(office.system, with_open=True)
+    assert office.load_catalogue().systems == {}
+
+    office.choose(office.system)
+    with pytest.raises(InvalidInput, match="systemBySigner"):
+        office.given(catalogue=office.load_catalogue()).act(earlier, "assign", SUPERVISOR, to=office.system.subject)
+
+    set_rule(office.database, 1, at=NOW + timedelta(hours=1))
+    office.choose(office.system, with_open=True)
+    assert office.assignee_of(earlier) is None
+
+
 def test_a_chosen_system_keeps_its_own_chain_under_a_signing_rule(office):
     office.poll()
     set_rule(office.database, signers=["head"])
     earlier = office.file()
-    office.choose(office.system)
-    office.given(catalogue=office.load_catalogue()).act(earlier, "assign", OFFICER, to=office.system.subject)
+    office.choose(office.system, actor=replace(SUPERVISOR, subject="head"), with_open=True)
     official = {"id": "0815", "name": "欧阳明"}
     for number in (earlier, office.file()):
         for action, status in (("accept_and_refuse", "closed"), ("reopen", "accepted")):
