@@ -36,8 +36,13 @@ def save_rule(tx: Transaction, revision: int, choice: RuleChoice) -> None:
     for case in proposed:
         open_proposals.follow_rule(tx, case)
     after = replace(before, book=RuleBook([*before.book.versions, rule]))
+    old_signers = set(before.find_named(Level.SIGNED))
+    new_signers = set(after.find_named(Level.SIGNED))
     if _is_lowered(before, after) or _has_named_self(rule):
-        notifications.warn_of_easing(tx, {*before.find_named(Level.SIGNED), *after.find_named(Level.SIGNED)})
+        notifications.warn_of_easing(tx, old_signers | new_signers)
+    else:
+        # Otherwise a supervisor could first replace the signers, and then lower the level without their knowledge.
+        notifications.warn_of_easing(tx, old_signers - new_signers)
 
 
 def _check(office: Office, choice: RuleChoice) -> list[Fault]:

@@ -52,21 +52,27 @@ class Office:
 
     @cached_property
     def items(self) -> list[ServiceItem]:
-        """The services that the office's rule covers. A closed one is listed while it has its own level."""
-        singled_out = self.own_rule.services if self.own_rule else {}
+        """The services that the office's rule covers. A closed one is listed while it has its own level, also by an
+        inherited rule, because saving would otherwise drop that level unseen."""
         candidates = [self.region, *self.inner_regions]
         items = []
         for item in self.tx.catalogue.all():
             if item.department != self.department or item.is_joint:
                 continue
-            if (item.is_online or item.code in singled_out) and regions.nearest(candidates, item.region) == self.region:
+            if regions.nearest(candidates, item.region) != self.region:
+                continue
+            if item.is_online or self.has_own_level(describe_work(item)):
                 items.append(item)
         return sorted(items, key=lambda item: (item.region, item.name["zh-Hans"], item.code))
 
     @cached_property
     def works(self) -> list[Work]:
         """The work of each service, after that of a service which the office may get later."""
-        return [Work(self.department, self.region, "", has_stake=True), *map(describe_work, self.items)]
+        return [self._future_work, *map(describe_work, self.items)]
+
+    @property
+    def _future_work(self) -> Work:
+        return Work(self.department, self.region, "", has_stake=True)
 
     @cached_property
     def rules(self) -> list[Rule]:
@@ -77,9 +83,16 @@ class Office:
                 by_serial[rule.serial] = rule
         return sorted(by_serial.values(), key=lambda rule: rule.serial)
 
-    @property
+    @cached_property
     def level(self) -> Level:
-        return self.find_level(self.works[0])
+        return self.find_level(self._future_work)
+
+    def has_own_level(self, work: Work) -> bool:
+        """Return whether a rule singles the service out, or an inherited one gives it another level than the usual."""
+        rules = self.list_in_force(work)
+        if any(work.item in rule.services for rule in rules):
+            return True
+        return work.has_stake and find_level(rules, work) != self.level
 
     def list_in_force(self, work: Work) -> Sequence[Rule]:
         return self.book.list_in_force(work, self.tx.places.successors)

@@ -64,16 +64,13 @@ def _list_inherited(office: Office) -> list[RuleOffice]:
 
 def _describe_choice(office: Office) -> RuleChoice:
     """An inherited rule that is stricter for some services shows as their own level, so that saving keeps it."""
-    usual = office.level
     services = {}
     for work in office.works[1:]:
-        level = office.find_level(work)
-        is_singled_out = any(work.item in rule.services for rule in office.list_in_force(work))
-        if is_singled_out or (work.has_stake and level != usual):
-            services[work.item] = int(level)
+        if office.has_own_level(work):
+            services[work.item] = int(office.find_level(work))
     reviewers = list(office.find_named(Level.REVIEWED))
     signers = list(office.find_named(Level.SIGNED))
-    return RuleChoice(level=int(usual), reviewers=reviewers, signers=signers, services=services)
+    return RuleChoice(level=int(office.level), reviewers=reviewers, signers=signers, services=services)
 
 
 def _describe_service(tx: Transaction, item: ServiceItem) -> RuleService:

@@ -271,3 +271,30 @@ def test_the_last_possible_signer_is_kept_for_the_signature(office):
         pass_on(office, number, proposal, office.head)
     pass_on(office, number, proposal, office.deputy)
     assert sign(office, number, proposal, office.head)["outcome"] == "signed"
+
+
+def test_a_signer_who_is_replaced_is_notified(office):
+    office.save(2, [office.head, office.deputy])
+
+    office.save(2, [office.deputy])
+
+    assert (office.count_warnings(office.head), office.count_warnings(office.deputy)) == (1, 0)
+
+
+@pytest.mark.parametrize("inherits", ["level", "own level"])
+def test_saving_an_inherited_rule_keeps_the_level_of_a_closed_service(office, inherits):
+    seasonal = office.catalogue.get("permit").description
+    office.catalogue = Catalogue([ServiceItem(seasonal | {"online": False})])
+    if inherits == "level":
+        set_rule(office.database, signers=[office.head], department="other")
+        office.places = replace(office.places, successors=Successors([("other", "", "permit", office.department)]))
+    else:
+        set_rule(office.database, 1, signers=[office.head], department=office.department, services={"permit": 2})
+        office.supervisor = replace(office.supervisor, region=seasonal["region"])
+
+    rule = office.read_rule()
+    office.call("save_signing_rule", rule["revision"], rule["choice"], actor=office.supervisor)
+
+    office.catalogue = Catalogue([ServiceItem(seasonal)])
+    office.now += timedelta(minutes=1)
+    assert office.require(office.file()).needs_signature
