@@ -53,7 +53,8 @@ class ConfirmationWanted(WorkNotice):
 
 @dataclass(frozen=True, slots=True)
 class SigningRuleEased(Event):
-    """A supervisor has lowered a level of the rule, chosen a system, or named themselves. `account` is a signer."""
+    """A supervisor has lowered a level of the rule, chosen a system, resumed automatic approval, removed a signer, or
+    named themselves. `account` is a signer, or was one."""
 
     type = "work.signing-rule-eased"
     source = "cases"

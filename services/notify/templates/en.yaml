@@ -450,9 +450,9 @@ events:
   work.signing-rule-eased:
     subject: "Your office's rule for signatures has changed"
     body: |
-      A supervisor has reduced the number of people that some decisions take, has let your department's own system decide a service, or has named themselves as a reviewer or signer.
+      A supervisor has reduced the number of people that some decisions take, has let your department's own system decide a service, has resumed automatic approval, has removed you as a signer, or has named themselves as a reviewer or signer.
 
-      Please check the rule's page. Cases filed earlier keep the steps that they needed, unless the system gets them.
+      Please check the rule's page. Cases filed earlier keep the steps that they needed.
 
   work.unstaffed:
     subject: "No officer works on {{ item }}"

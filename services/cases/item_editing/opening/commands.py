@@ -10,6 +10,8 @@ from chassis.db.database import Database
 from chassis.util import clock
 from onehall.contracts.errors import NotFound
 from services.cases.catalogue.source import publishing
+from services.cases.core.signing.notifications import warn_of_easing
+from services.cases.core.signing.requirement import find_service_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.filing.automatic.store import save_stopped
 from services.cases.item_editing.opening.queries import supervised_items
@@ -37,6 +39,10 @@ def set_automatic_stopped(tx: Transaction, code: str, is_stopped: bool) -> None:
     on every replica from the next filing on."""
     if not any(item.code == code and item.automatic for item in supervised_items(tx)):
         raise NotFound("item", code)
-    if save_stopped(tx.session, code, is_stopped=is_stopped):
-        change = "automatic approval stopped" if is_stopped else "automatic approval resumed"
-        change_log.record(tx.session, "item", code, change, tx.actor.subject)
+    if not save_stopped(tx.session, code, is_stopped=is_stopped):
+        return
+    change = "automatic approval stopped" if is_stopped else "automatic approval resumed"
+    change_log.record(tx.session, "item", code, change, tx.actor.subject)
+    if not is_stopped:
+        # Like a lowered level, this takes later cases out of the signers' hands.
+        warn_of_easing(tx, find_service_requirement(tx, tx.catalogue.get(code)).signers)

@@ -23,6 +23,7 @@ from services.cases.documents.results import official_seals
 from services.cases.filing.automatic import checks
 from services.cases.item_editing.linking import commands as linking
 from tests.support.cases.driver import LiveDriver
+from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
 from tests.support.checks.sql_counter import counting
 from tests.support.diagnostics import find_in_catalogue
 from tests.support.factories.encryption_keys import CIPHERS
@@ -397,6 +398,19 @@ def test_a_tick_an_answer_and_a_review_make_a_suggested_guide_automatic(city):
     begun = late.begin("manual", SHEET)
     publish({"automatic.on": []})
     assert late.submit(begun)["status"] == "submitted"
+
+
+def test_the_signers_are_notified_when_a_supervisor_resumes_it(city):
+    head = f"head-{uuid.uuid4()}"
+    set_rule(city.database, signers=[head], services={"record": 2})
+    notices = "SELECT body::jsonb ->> 'type' FROM outbox WHERE body LIKE :account"
+    city.call("set_automatic_stopped", "record", True, actor=SUPERVISOR)
+    assert city.sql(notices, account=f"%{head}%") == []
+
+    for _ in range(2):
+        city.call("set_automatic_stopped", "record", False, actor=SUPERVISOR)
+
+    assert city.sql(notices, account=f"%{head}%") == ["work.signing-rule-eased"]
 
 
 def test_a_supervisor_stops_it_with_one_press_and_lists_its_cases(city):
