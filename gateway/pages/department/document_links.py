@@ -25,7 +25,7 @@ from gateway.pages.department.item_opening import MAX_SECONDS, Count, PageNumber
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
-from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, ServiceUnavailable
 from onehall.contracts.questions.form import HOLDERS
 
 HERE: Final = "/department/document-links"
@@ -73,6 +73,8 @@ async def confirm_document_links(page: ThisPage, at: At) -> Response:
             return await _show_list(page, at, 422, page.translate("links.choose-row"))
     except NotFound:
         return await _show_list(page, at, 409, page.translate("links.changed"))
+    except ActionNotAllowed:
+        return await _show_list(page, at, 409, page.translate("links.signer"))
     return await publish(page, at, _show_list)
 
 
@@ -125,6 +127,8 @@ async def save_document_link(page: ThisPage, at: At, row: SearchText = "") -> Re
         return await _show_row(page, at, row, typed, faults[invalid.faults[0]["pointer"]])
     except NotFound:
         return await _show_list(page, at, 409, page.translate("links.changed"))
+    except ActionNotAllowed:
+        return await _show_list(page, at, 409, page.translate("links.signer"))
     return await publish(page, at, _show_list)
 
 

@@ -13,7 +13,7 @@ from services.cases.catalogue.service_item import ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.core.signing import rule_store
 from services.cases.core.signing.confirmation import can_confirm
-from services.cases.core.signing.requirement import describe_work, has_stake
+from services.cases.core.signing.requirement import describe_work, find_service_requirement, has_stake
 from services.cases.core.signing.rule import Requirement
 from services.cases.core.transaction import Transaction
 
@@ -37,6 +37,18 @@ def list_waived(tx: Transaction, before: Mapping[str, ServiceItem], after: Itera
 
 def can_waive(waived: Sequence[Requirement], approver: str, submitter: str) -> bool:
     return all(can_confirm(requirement, approver, submitter) for requirement in waived)
+
+
+def can_relink(tx: Transaction, codes: Iterable[str]) -> bool:
+    """Return whether the actor may change the document links of these services. Links have no review, and say
+    what an automatic service takes as proof."""
+    for code in codes:
+        if code not in tx.catalogue:
+            continue
+        item = tx.catalogue.get(code)
+        if item.automatic and find_service_requirement(tx, item).lacks_signer(tx.actor.subject):
+            return False
+    return True
 
 
 def can_confirm_families(tx: Transaction, families: Mapping[str, ResultLink]) -> bool:

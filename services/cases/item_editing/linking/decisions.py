@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from chassis.domain.responses.document_links import LinkPart
-from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import SIGNER, ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.questions.form import Holder
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.links.model import Link, Part, Target
@@ -14,12 +14,13 @@ from services.cases.core.transaction import Transaction
 from services.cases.item_editing.linking import queries
 from services.cases.item_editing.linking.commands import Decision, save_links
 from services.cases.item_editing.linking.rows import Row
+from services.cases.item_editing.signing_exemptions import can_relink
 from services.cases.rules.validation import field_error
 
 
 def confirm_links(tx: Transaction, ids: Sequence[str]) -> None:
     decisions = [Decision(_list_targets(tx, row), row.link, [row.new_type]) for row in _lock_rows(tx, ids)]
-    save_links(tx.session, decisions, tx.actor.subject)
+    _save(tx, decisions)
 
 
 def save_link(
@@ -46,14 +47,24 @@ def save_link(
         raise InvalidInput([field_error("/own_in", "enum", offered)])
     named = tuple(Part(part["name"].strip(), tuple(part["types"]), part["holder"]) for part in parts)
     link = Link(tuple(types), holder, tuple(code for code in offered if code in own_in), named)
-    save_links(tx.session, [Decision(targets, link, [new_type])], tx.actor.subject)
+    _save(tx, [Decision(targets, link, [new_type])])
 
 
 def take_back_link(tx: Transaction, row_id: str) -> None:
     (row,) = _lock_rows(tx, [row_id])
     if not row.is_exception and not queries.decides_for_city(tx.actor):
         raise NotPermitted("link_documents")
-    save_links(tx.session, [Decision(row.targets, None)], tx.actor.subject)
+    _save(tx, [Decision(row.targets, None)])
+
+
+def _save(tx: Transaction, decisions: Sequence[Decision]) -> None:
+    """Operators need no signer, as with their files and commands."""
+    codes = set()
+    for decision in decisions:
+        codes.update(target.item for target in decision.targets)
+    if not queries.decides_for_city(tx.actor) and not can_relink(tx, codes):
+        raise ActionNotAllowed("link", SIGNER)
+    save_links(tx.session, decisions, tx.actor.subject)
 
 
 def _lock_rows(tx: Transaction, ids: Sequence[str]) -> list[Row]:

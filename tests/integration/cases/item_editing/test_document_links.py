@@ -16,6 +16,7 @@ from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.item_editing.linking import commands
 from tests.support.cases.linking import COMPANY, OPERATOR, PERSON, SUPERVISOR, LinkDriver, guide
+from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.official_lists import as_workbook, with_marks
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
@@ -381,3 +382,26 @@ def test_a_bundle_waives_the_card_if_all_its_parts_would(city, tmp_path):
     for actor, account in ((PERSON, account_for(form)), (IN_PERSON, account_for(form, name="别人"))):
         with pytest.raises(InvalidInput, match="/documents/m-0"):
             city.file("lake", actor, form=form, account=account, documents=[])
+
+
+@pytest.mark.attack("officers get around their office's signing rule")
+def test_under_a_signing_rule_only_a_signer_changes_what_an_automatic_service_takes_as_proof(city):
+    automatic = {"kind": "licence", "audience": "individual", "automatic": {"assurance": 2}, "online": True}
+    city.publish(guide("hive", "养蜂登记", "蜂农证", department="bees") | automatic | {"result": {"effect": "issues"}})
+    supervisor = replace(SUPERVISOR, department="bees")
+    signer = replace(supervisor, subject="head")
+    set_rule(city.database, signers=[signer], department="bees")
+    pages = staff_client(city.replica, "bees", supervisor.roles)
+    (state,) = city.call("list_document_links", "sure", actor=supervisor)["counts"]
+    row = city.row(state, "蜂农证", supervisor)
+    fields = {"types": "resident-identity-card", "holder": "applicant"}
+
+    refusal = pages.post(f"/department/document-links/edit?row={row}", data=fields, headers=HEADERS)
+    assert (refusal.status_code, "只有签发人" in refusal.text) == (409, True)
+    assert "is_own_id" not in city.document("hive")
+
+    city.call("save_document_link", row, ["resident-identity-card"], "applicant", actor=signer)
+    city.call("publish_document_links", actor=signer)
+    assert city.document("hive")["is_own_id"]
+    taken_back = {"take_back": city.row("confirmed", "蜂农证", supervisor)}
+    assert pages.post("/department/document-links", data=taken_back, headers=HEADERS).status_code == 409
