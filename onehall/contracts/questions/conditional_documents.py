@@ -15,6 +15,8 @@ QUESTION: Final = "situation"
 TITLE: Final = {"zh-Hans": "办理情形", "zh-Hant": "辦理情形", "en": "Your situation"}
 INDEPENDENT: Final = "x-independent"
 """The keyword of an added question that API clients may omit even if they answer other added ones."""
+NO_ALTERNATIVE: Final = "none"
+"""The last choice of a question about alternative documents. Its other choices are their codes."""
 
 
 def has_conditions(item: Mapping[str, Any]) -> bool:

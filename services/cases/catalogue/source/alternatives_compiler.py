@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from chassis.domain.responses.item_editing import Source
+from onehall.contracts.questions.conditional_documents import NO_ALTERNATIVE
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.questions.conditions import ANY_OF
 from services.cases.catalogue.item_defaults import defaults
@@ -19,7 +20,6 @@ from services.cases.catalogue.source.paper_form_compiler import list_situations
 from services.cases.catalogue.source.shorthands import Questions
 from services.cases.catalogue.source.translations import with_note
 
-NONE: Final = "none"
 _OTHER_RULES: Final = ("for_each", "only_if", "only_within", "only_any", "required_then", "filled_online")
 
 Members = tuple[str, ...]
@@ -82,7 +82,8 @@ def compile_group(source: Source, group: Sequence[str], number: int) -> Compiled
         if situations != list_all_situations(source):
             question["if"] = {SITUATION: situations}
         compiled.questions[name] = question
-        compiled.questions[f"{name}_reason"] = defaults()["additions"]["one_of"]["reason"] | {"if": {name: [NONE]}}
+        reason = defaults()["additions"]["one_of"]["reason"]
+        compiled.questions[f"{name}_reason"] = reason | {"if": {name: [NO_ALTERNATIVE]}}
         for code in members:
             tests[code][name] = [code]
     for code in group:
@@ -94,7 +95,7 @@ def compile_group(source: Source, group: Sequence[str], number: int) -> Compiled
 def _make_question(source: Source, members: Members, number: int) -> dict[str, Any]:
     standard = defaults()["additions"]["one_of"]
     choices = {code: in_long_form(source["documents"][code])["name"] for code in members}
-    question: dict[str, Any] = standard["question"] | {"choices": choices | {NONE: standard["none"]}}
+    question: dict[str, Any] = standard["question"] | {"choices": choices | {NO_ALTERNATIVE: standard["none"]}}
     if number > 1:
         question["title"] = with_note(question["title"], {"zh-Hans": f"第{number}组", "en": f"group {number}"})
     return question

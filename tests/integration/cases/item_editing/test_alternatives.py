@@ -86,6 +86,19 @@ def test_the_officer_sees_if_such_a_client_has_handed_in_none(office, uploads, i
     assert ("需要其中一种，但都没有上传" in office.open(f"/cases/{number}")) == is_named
 
 
+def test_the_officer_is_warned_after_none_of_these_until_one_arrives(office):
+    office.confirm("move", **GROUP)
+    question = find_question(office, "move")
+    answers = {SUBJECT: "父亲的档案", question: "none", f"{question}_reason": "单位已经撤销"}
+    number = office.apply_for("move", office.become_citizen() | answers, ["m-3"])
+    assert "调动函、死亡证明、判决书：需要其中一种，但都没有上传" in office.open(f"/cases/{number}")
+
+    office.act(number, "request_correction", note="请向派出所申请", missing=[{"document": "m-1"}])
+    office.upload({"number": number}, "m-1", name="scan.png", media_type="image/png")
+    office.act(number, "correct", office.citizen)
+    assert "需要其中一种" not in office.open(f"/cases/{number}")
+
+
 def test_each_situation_offers_only_its_own_materials(office):
     office.confirm("deed", **GROUP)
     of_all = find_question(office, "deed", "all")
