@@ -841,6 +841,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "修改後，該事項的決定可以不經簽發，所以需要由簽發人審核發佈",
         "after this change, the service can be decided without a signature, so a signer has to approve it",
     ),
+    "edit-signers-differ": (
+        "这项修改需要由签发人审核发布，但没有一位签发人负责涉及的全部区划，请主管为这些区划指定一位共同的签发人",
+        "這項修改需要由簽發人審核發佈，但沒有一位簽發人負責涉及的全部區劃，請主管為這些區劃指定一位共同的簽發人",
+        "a signer has to approve this change, but none signs for all its districts; ask the supervisors to name one",
+    ),
     "edit-foreign": (
         "这属于其他部门，只能由运维人员设置",
         "這屬於其他部門，只能由運維人員設置",

@@ -24,6 +24,7 @@ from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.validation.error_messages import item_error
 from services.cases.core.handling import staffing
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, queries, signing_exemptions
@@ -186,6 +187,9 @@ def _submit(tx: Transaction, draft: Draft, day: str) -> None:
         drafts.set_status(tx.session, draft.code, "submitted")
         bundle_reviews.update_bundles(tx, draft)
         plan, problems = checks.check(tx, [draft, *bundle_reviews.companions(tx, draft)])
+        if plan is not None and _lacks_common_signer(tx, draft, plan):
+            plan = None
+            problems = as_problems(draft.source, [item_error(draft.code, "", "edit-signers-differ")])
         if plan is None:
             proposals.rollback()
     review = Review(draft.revision, checks.basis_of(tx, draft), tx.actor.subject, publish_on=day, problems=problems)
@@ -198,17 +202,37 @@ def _submit(tx: Transaction, draft: Draft, day: str) -> None:
 
 
 def _notify_reviewers(tx: Transaction, draft: Draft, plan: publishing.Plan) -> None:
-    published = queries.published(tx, draft.code)
-    regions = access.list_changed_regions(published.source if published else None, draft.source)
+    for account in _list_reviewers(tx, draft, plan):
+        if account != tx.actor.subject:
+            outbox.add(tx.session, ItemReviewWanted(str(uuid.uuid4()), account, draft.code), sequence=1, actor=tx.actor)
+
+
+def _lacks_common_signer(tx: Transaction, draft: Draft, plan: publishing.Plan) -> bool:
+    """A draft has one approval. It would wait for ever if nobody may give that for all the districts it changes."""
+    if len(set(_list_changed_regions(tx, draft))) == 1 or not checks.list_waived(tx, draft, plan):
+        return False
+    return not _list_reviewers(tx, draft, plan)
+
+
+def _list_reviewers(tx: Transaction, draft: Draft, plan: publishing.Plan) -> list[str]:
+    """Return who may approve the draft that the actor submits."""
+    regions = _list_changed_regions(tx, draft)
     code = next(
         (code for code, item in split_by_region(draft.source).items() if str(item["region"]) == regions[0]), draft.code
     )
     department = tx.places.successors.current(draft.department, regions[0], code)
     waived = checks.list_waived(tx, draft, plan)
+    reviewers = []
     for account in staffing.list_officers(tx.session, tx.places, department, regions):
         is_entitled = signing_exemptions.can_waive(waived, account, tx.actor.subject)
-        if is_entitled and account not in (*draft.authors, tx.actor.subject):
-            outbox.add(tx.session, ItemReviewWanted(str(uuid.uuid4()), account, draft.code), sequence=1, actor=tx.actor)
+        if is_entitled and account not in draft.authors:
+            reviewers.append(account)
+    return reviewers
+
+
+def _list_changed_regions(tx: Transaction, draft: Draft) -> list[str]:
+    published = queries.published(tx, draft.code)
+    return access.list_changed_regions(published.source if published else None, draft.source)
 
 
 def _approve(tx: Transaction, draft: Draft, day: str) -> None:

@@ -437,6 +437,22 @@ def test_only_signers_are_asked_to_review_what_frees_a_service_from_its_signatur
     assert parks.notified(None) == {signer}
 
 
+def test_a_change_that_no_signer_may_approve_for_all_its_districts_is_not_submitted(parks):
+    parks.publish(regions={"511603": {}})
+    first, second = f"first-{parks.department}", f"second-{parks.department}"
+    for account, region in ((first, "511602"), (second, "511603")):
+        parks.appoint(account, parks.department)
+        set_rule(parks.database, signers=[account], department=parks.department, region=region)
+    parks.edit(**AUTOMATIC_LICENCE)
+
+    assert parks.act("eve", "submit") == "draft"
+    assert "共同的签发人" in parks.page("eve")
+
+    set_rule(parks.database, signers=[first, second], department=parks.department, region="511602")
+    assert parks.act("eve", "submit") == "submitted", parks.page("eve")
+    assert second in parks.notified(None)
+
+
 def test_a_scheduled_change_that_is_older_than_the_signing_rule_frees_no_service(parks):
     parks.publish(in_days(2), **NEITHER)
     set_rule(parks.database, signers=["sue"], department=parks.department)
