@@ -17,7 +17,7 @@ import click
 
 from chassis.util.state_folder import CHECKOUT
 from cli.common.suggestions import Choice
-from cli.offline import checksums, compose_images, debian_packages, wheels
+from cli.offline import checksums, compose_images, debian_packages, interpreter, wheels
 from cli.offline.fetch_helpers import MACHINES, Bundle, NotFetched
 
 SCRIPTS = "deploy/offline"
@@ -78,7 +78,8 @@ def _make(new_bundle: Bundle, methods: tuple[str, ...]) -> str:
     if not fetched or (methods and fetched != set(methods)):
         raise click.ClickException("nothing was written, because something is missing")
     if not fetched & ON_DEBIAN.keys():
-        shutil.rmtree(new_bundle.folder / "python", ignore_errors=True)
+        for name in ("python", interpreter.FOLDER):
+            shutil.rmtree(new_bundle.folder / name, ignore_errors=True)
     for script in (
         *(new_bundle.checkout / SCRIPTS).iterdir(),
         new_bundle.checkout / "deploy/setup/install-packages.sh",
@@ -92,14 +93,16 @@ def _make(new_bundle: Bundle, methods: tuple[str, ...]) -> str:
 
 def _steps(new_bundle: Bundle, methods: set[str]) -> list[Step]:
     on_debian = methods & ON_DEBIAN.keys()
-    steps = [Step("OneHall", on_debian, partial(wheels.build, new_bundle))] if on_debian else []
+    steps = []
+    if on_debian:
+        steps.append(Step("OneHall", on_debian, partial(wheels.build, new_bundle)))
+        steps.append(Step("Python", on_debian, partial(interpreter.fetch, new_bundle)))
+        steps.append(Step("packages of Python", on_debian, partial(wheels.fetch, new_bundle)))
     for method in sorted(on_debian):
         version = ON_DEBIAN[method]
         steps.append(
             Step(f"packages of Debian {version}", {method}, partial(debian_packages.fetch, new_bundle, version))
         )
-        name = f"packages of Python {wheels.PYTHONS[version]}"
-        steps.append(Step(name, {method}, partial(wheels.fetch, new_bundle, version)))
     return (
         [*steps, Step("images", {COMPOSE}, partial(compose_images.fetch, new_bundle))] if COMPOSE in methods else steps
     )

@@ -1,4 +1,4 @@
-"""Fetches the Debian packages that a platform needs: RabbitMQ, PostgreSQL, Python, and everything that these need.
+"""Fetches the Debian packages that a platform needs: RabbitMQ, PostgreSQL, and everything that these need.
 
 apt does it, from the mirrors of this machine, and verifies the signatures. It works in a folder of its own, as if no
 package was installed. So the packages are complete for every machine, and a Debian 12 can fetch those of Debian 13.
@@ -16,7 +16,7 @@ from pathlib import Path
 from cli.offline.fetch_helpers import Bundle, NotFetched, run
 
 RELEASES = {"12": "bookworm", "13": "trixie"}
-PACKAGES = ("rabbitmq-server", "postgresql", "python3", "ca-certificates", "libheif1", "libde265-0")
+PACKAGES = ("rabbitmq-server", "postgresql", "ca-certificates", "libheif1", "libde265-0")
 
 _KEYS = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
 _SETTINGS = """\

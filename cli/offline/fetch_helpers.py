@@ -12,6 +12,9 @@ from pathlib import Path
 MACHINES = {"amd64": "x86_64", "arm64": "aarch64", "loong64": "loongarch64"}
 """The names that Linux gives to processor architectures, by those of Debian and Docker."""
 
+GLIBC = 36
+"""The second number of the version of the C library in the oldest Debian, 2.36. A package says which one it needs."""
+
 _LAST_LINES = 3
 
 
@@ -27,6 +30,10 @@ class Bundle:
     folder: Path
     architecture: str
     checkout: Path
+
+    @property
+    def python_version(self) -> str:
+        return (self.checkout / ".python-version").read_text().strip()
 
 
 def run(*command: str | Path, extra_environment: Mapping[str, str] | None = None, folder: Path | None = None) -> str:

@@ -14,32 +14,26 @@ from concurrent.futures import ThreadPoolExecutor
 from importlib.metadata import PackageNotFoundError, requires
 from pathlib import Path
 
-from cli.offline.fetch_helpers import MACHINES, Bundle, NotFetched, run
-
-PYTHONS = {"12": "3.11", "13": "3.13"}
-"""The version of Python, by the version of Debian."""
-
-GLIBC = {"12": 36, "13": 41}
-"""The second number of the version of Debian's C library, which is 2.36 or 2.41. A wheel says which one it needs."""
+from cli.offline.fetch_helpers import GLIBC, MACHINES, Bundle, NotFetched, run
 
 _OLDEST_GLIBC = 5
 _LOCKED = re.compile(r"^([\w.-]+)==.*?(?=^\S|\Z)", re.MULTILINE | re.DOTALL)
 
 
-def fetch(bundle: Bundle, version: str) -> str:
-    """Fetch all packages for the Python of one version of Debian."""
+def fetch(bundle: Bundle) -> str:
+    """Fetch all packages into the folder `python`. Every supported Debian can use the same ones."""
     locked = needed(bundle.checkout)
     folder = bundle.folder / "python"
     folder.mkdir(exist_ok=True)
     try:
-        _download(bundle, version, "".join(locked.values()), folder)
+        _download(bundle, "".join(locked.values()), folder)
     except NotFetched:
-        lacking = [name for name, error in _download_each(bundle, version, locked) if error]
+        lacking = [name for name, error in _download_each(bundle, locked) if error]
         # if not even one can be fetched, the cause is the connection to the package index
         if len(lacking) in (0, len(locked)):
             raise
         names = ", ".join(lacking)
-        raise NotFetched(f"no wheel for {bundle.architecture} and Python {PYTHONS[version]}: {names}") from None
+        raise NotFetched(f"no wheel for {bundle.architecture} and Python {bundle.python_version}: {names}") from None
     return f"{len(locked)} packages"
 
 
@@ -82,7 +76,7 @@ def _with_dependencies(names: set[str]) -> set[str]:
 
 def _requires(name: str) -> list[str]:
     """Return the dependencies of a package. Return an empty list if the package is not installed: then only other
-    versions of Python need it."""
+    systems or versions of Python need it."""
     try:
         return [line for line in requires(name) or () if "extra ==" not in line]
     except PackageNotFoundError:
@@ -93,13 +87,13 @@ def _normal(name: str) -> str:
     return re.sub(r"[-_.]+", "-", name).lower()
 
 
-def _download_each(bundle: Bundle, version: str, locked: dict[str, str]) -> Iterator[tuple[str, str]]:
+def _download_each(bundle: Bundle, locked: dict[str, str]) -> Iterator[tuple[str, str]]:
     """Try to download each requirement by itself. Yield its name and the error, which is empty after a success."""
 
     def try_download(requirement: str) -> str:
         with tempfile.TemporaryDirectory() as folder:
             try:
-                _download(bundle, version, requirement, Path(folder))
+                _download(bundle, requirement, Path(folder))
             except NotFetched as error:
                 return str(error)
             return ""
@@ -108,14 +102,14 @@ def _download_each(bundle: Bundle, version: str, locked: dict[str, str]) -> Iter
         yield from zip(locked, pool.map(try_download, locked.values()), strict=True)
 
 
-def _download(bundle: Bundle, version: str, requirements: str, folder: Path) -> None:
+def _download(bundle: Bundle, requirements: str, folder: Path) -> None:
     machine = MACHINES[bundle.architecture]
-    platforms = [f"manylinux_2_{minor}_{machine}" for minor in range(GLIBC[version], _OLDEST_GLIBC - 1, -1)]
+    platforms = [f"manylinux_2_{minor}_{machine}" for minor in range(GLIBC, _OLDEST_GLIBC - 1, -1)]
     older = [f"{name}_{machine}" for name in ("manylinux2014", "manylinux2010", "manylinux1")]
     fitting = [part for name in (*platforms, *older) for part in ("--platform", name)]
     how = ("--quiet", "--require-hashes", "--no-deps", "--only-binary=:all:", "--disable-pip-version-check")
     with tempfile.NamedTemporaryFile("w", suffix=".txt") as file:
         file.write(requirements)
         file.flush()
-        pip = (sys.executable, "-m", "pip", "download", *how, *fitting, "--python-version", PYTHONS[version])
+        pip = (sys.executable, "-m", "pip", "download", *how, *fitting, "--python-version", bundle.python_version)
         run(*pip, "--dest", folder, "--requirement", file.name)

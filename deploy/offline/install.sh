@@ -18,7 +18,7 @@ case $former in
 $place/*) ;;
 *) [ ! -e $link ] || fail "$link is not from such a folder; remove it first" ;;
 esac
-whole "$system/" python/
+whole "$system/" interpreter/ python/
 
 umask 022
 work=$(mktemp -d)
@@ -33,7 +33,7 @@ stop() {
 	exit 1
 }
 
-echo "installing RabbitMQ, PostgreSQL and Python"
+echo "installing RabbitMQ and PostgreSQL"
 # a path without blanks, which apt could not read
 mkdir -p "$work/lists/partial" "$work/cache/archives/partial"
 ln -s "$PWD/$system" "$work/packages"
@@ -46,24 +46,37 @@ cat >"$work/apt.conf" <<-END
 	APT::Sandbox::User "root";
 	Acquire::Languages "none";
 END
-APT_CONFIG=$work/apt.conf sh ./install-packages.sh rabbitmq-server postgresql python3 ca-certificates \
+APT_CONFIG=$work/apt.conf sh ./install-packages.sh rabbitmq-server postgresql ca-certificates \
 	libheif1 libde265-0 >$log 2>&1 ||
 	stop "Debian's packages were not installed"
 
-# each folder gets an environment of its own, so that a platform that runs keeps its files. So does each Debian, because
-# the next one has another Python
-new=$place/$(sha256sum SHA256SUMS | cut -c 1-12)-$system
+# install_python: unpacks the folder's Python into $new/python, and makes $new an environment of it
+install_python() {
+	# a memory stick, and often /tmp, runs no programs
+	mkdir -p "$new/unpacking" &&
+		cp -R interpreter/. "$new/unpacking" &&
+		chmod 755 "$new/unpacking/micromamba" &&
+		{ echo @EXPLICIT && printf 'file://%s\n' "$new"/unpacking/packages/*; } >"$new/unpacking/list.txt" &&
+		env -i HOME="$new/unpacking" PATH=/usr/bin:/bin "$new/unpacking/micromamba" create --no-rc --offline --yes \
+			--root-prefix "$new/unpacking/root" --prefix "$new/python" --file "$new/unpacking/list.txt" &&
+		rm -rf "$new/unpacking" &&
+		# trust the CAs of this machine, which Debian updates and operators add to
+		ln -sf /etc/ssl/certs/ca-certificates.crt "$new/python/ssl/cert.pem" &&
+		"$new/python/bin/python3" -m venv --without-pip "$new"
+}
+
+# each folder gets a Python and an environment of its own, so that a platform that runs keeps its files
+new=$place/$(sha256sum SHA256SUMS | cut -c 1-12)
 if [ ! -e "$new/complete" ]; then
-	echo "installing OneHall"
+	echo "installing Python and OneHall"
 	rm -rf "$new"
-	mkdir -p $place
+	install_python >>$log 2>&1 || stop "Python was not installed"
 	pip() {
 		PIP_CONFIG_FILE=/dev/null "$new/bin/python" "$(echo python/pip-*.whl)/pip" --isolated install --quiet \
 			--root-user-action=ignore --no-deps --no-index --find-links python "$@"
 	}
 	{
-		python3 -m venv --without-pip "$new" &&
-			pip --require-hashes --requirement python/requirements.txt &&
+		pip --require-hashes --requirement python/requirements.txt &&
 			pip python/onehall-*.whl &&
 			touch "$new/complete"
 	} >>$log 2>&1 || stop "the Python packages were not installed"

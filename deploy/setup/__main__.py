@@ -20,6 +20,7 @@ from itertools import chain
 from pathlib import Path
 
 from cli.local.broker_binaries import BrokerMissing
+from cli.local.conda import find_conda
 from cli.local.console import Failure
 from cli.local.postgres_binaries import version_of_data
 from deploy.setup import binaries, debian, environment, precompile
@@ -91,7 +92,7 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
     can_install = bool(lacks_venv or lacks_broker or lacks_database or optional) and debian.can_install()
     if lacks_venv and not can_install:
         raise Failure(NO_VENV)
-    if lacks_broker and not can_install and not binaries.find_conda():
+    if lacks_broker and not can_install and not find_conda():
         raise BrokerMissing
 
     if lacks_venv:

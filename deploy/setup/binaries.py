@@ -11,15 +11,9 @@ import shutil
 import subprocess
 
 from cli.local.broker_binaries import BrokerMissing
+from cli.local.conda import ONLY_CONDA_FORGE, find_conda
 from deploy.setup import environment
 from deploy.setup.steps import StepFailed, Steps
-
-CONDAS = ("micromamba", "mamba", "conda")
-ONLY_CONDA_FORGE = ("--override-channels", "--channel", "conda-forge")
-
-
-def find_conda() -> str | None:
-    return next(filter(None, map(shutil.which, CONDAS)), None)
 
 
 async def provide_broker(steps: Steps) -> None:

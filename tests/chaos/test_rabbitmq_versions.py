@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.conda import ONLY_CONDA_FORGE, find_conda
 from cli.local.state import ROOT
-from deploy.setup.binaries import CONDAS, ONLY_CONDA_FORGE
 
 RELEASES = {"trixie": "4.0", "forky": "4.3"}
 COMPOSE = "4.1"
@@ -33,7 +33,7 @@ def install_from_debian(release: str, folder: Path) -> None:
 
 
 def install_from_conda(folder: Path) -> None:
-    conda = next(filter(None, map(shutil.which, CONDAS)), None)
+    conda = find_conda()
     if not conda:
         pytest.skip("it takes a conda to get this version")
     installed, bin_folder = folder / "installed", folder / "bin"

@@ -24,7 +24,9 @@ sh first/install.sh
 seconds installed
 sh first/start.sh
 seconds started
-python3 -c 'import urllib.request as web; assert b"OneHall" in web.urlopen("http://127.0.0.1:8000/").read()'
+python=$(dirname "$(readlink /usr/local/bin/onehall)")/python
+$python -c 'import urllib.request as web; assert b"OneHall" in web.urlopen("http://127.0.0.1:8000/").read()'
+$python -c 'import ssl; print(ssl.get_default_verify_paths().cafile)' | xargs readlink -f | grep ^/etc/ssl/
 echo "correct horse battery staple" | onehall user add jane --role operator --password-stdin
 onehall demo play | grep case.closed
 former=$(readlink /usr/local/bin/onehall)

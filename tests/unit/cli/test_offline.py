@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from cli.local.state import ROOT
-from cli.offline import checksums, compose_images, debian_packages, wheels
+from cli.offline import checksums, compose_images, debian_packages, interpreter, wheels
 from cli.offline.fetch_helpers import Bundle, NotFetched
 from tests.compose import project
 from tests.support.servers.command_line import call_command
@@ -29,6 +29,14 @@ run) [ -z "${NO_WAY_OUT:-}" ] || { echo "no way to the signatures" >&2; exit 1; 
 image) echo "${RUNNING:-}" ;;
 volume) printf %s "${VOLUMES:-}" ;;
 esac
+"""
+
+CONDA = """#!/bin/sh
+echo "$*" >>"$CALLS"
+mkdir -p "$CONDA_PKGS_DIRS/channel/micromamba-1/bin"
+cd "$CONDA_PKGS_DIRS/channel"
+touch python-1.conda micromamba-1.tar.bz2
+echo "$CONDA_SUBDIR" >micromamba-1/bin/micromamba
 """
 
 
@@ -251,7 +259,23 @@ def test_connection_error_is_not_reported_as_a_missing_wheel(machine, monkeypatc
 
     monkeypatch.setattr(wheels, "_download", fail)
     with pytest.raises(NotFetched, match="no way to the packages"):
-        wheels.fetch(Bundle(machine, "amd64", ROOT), "12")
+        wheels.fetch(Bundle(machine, "amd64", ROOT))
+
+
+def test_python_comes_for_the_other_machine_with_what_unpacks_it(machine):
+    (machine / "bin/micromamba").write_text(CONDA)
+    (machine / "bin/micromamba").chmod(0o755)
+    interpreter.fetch(Bundle(machine / "folder", "arm64", ROOT))
+    written = machine / "folder/interpreter"
+    assert (written / "micromamba").read_text() == "linux-aarch64\n"
+    assert [file.name for file in (written / "packages").iterdir()] == ["python-1.conda"]
+    assert "--override-channels --channel conda-forge python=3.14 " in (machine / "calls").read_text()
+
+
+def test_without_a_conda_the_error_says_what_to_install(machine, monkeypatch):
+    monkeypatch.setenv("PATH", str(machine))
+    with pytest.raises(NotFetched, match="put micromamba, mamba or conda on the PATH"):
+        interpreter.fetch(Bundle(machine, "amd64", ROOT))
 
 
 def test_signatures_that_cannot_be_fetched_are_named(machine, monkeypatch):

@@ -1,4 +1,4 @@
-"""Which environments `install.sh` of an offline folder makes and keeps, with a stand-in for Python.
+"""Which environments `install.sh` of an offline folder makes and keeps, with stand-ins for micromamba and Python.
 
 tests/installed/test_offline.py installs a real folder.
 """
@@ -20,11 +20,15 @@ from tests.support.namespaces import in_a_machine, skip_reason
 PYTHON = """#!/bin/sh
 mkdir -p "$4/bin"
 [ -z "${FULL:-}" ] || { echo "No space left on device" >&2; exit 1; }
-. /etc/os-release
-echo "$VERSION_ID" >"$4/debian"
 printf '#!/bin/sh\\n' >"$4/bin/python"
 chmod +x "$4/bin/python"
 cp /bin/sleep "$4/bin/onehall"
+"""
+
+MICROMAMBA = """#!/bin/sh
+while [ "$1" != --prefix ]; do shift; done
+mkdir -p "$2/bin" "$2/ssl"
+install "$(sed -n 's|^file://||p' "$4")" "$2/bin/python3"
 """
 
 MACHINE = """
@@ -49,16 +53,16 @@ def install(tmp_path):
         for file in ("debian-12/a.deb", "debian-13/a.deb", "python/pip-1.whl/pip", "python/onehall-1.whl"):
             (folder / file).parent.mkdir(parents=True, exist_ok=True)
             (folder / file).write_text(name)
+        (folder / "interpreter/packages").mkdir(parents=True)
+        (folder / "interpreter/packages/python-1.conda").write_text(PYTHON)
+        (folder / "interpreter/micromamba").write_text(MICROMAMBA)
         (folder / "install-packages.sh").touch()
         names = {machine: name for name, machine in MACHINES.items()}
         (folder / "architecture").write_text(names[platform.machine()])
         checksums.write(folder)
-    (tmp_path / "bin").mkdir()
-    (tmp_path / "bin/python3").write_text(PYTHON)
-    (tmp_path / "bin/python3").chmod(0o755)
 
     def run(commands: str) -> str:
-        environment = {"PATH": f"{tmp_path}/bin:/usr/sbin:/usr/bin:/sbin:/bin"}
+        environment = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
         command = in_a_machine(["sh", "-euc", MACHINE + commands])
         done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout + done.stderr
@@ -67,8 +71,13 @@ def install(tmp_path):
     return run
 
 
-def test_the_next_debian_gets_an_environment_for_its_own_python(install):
-    assert install('becomes 13; sh first/install.sh; cat "$(dirname "$(readlink $link)")/../debian"') == "13"
+def test_the_next_debian_keeps_the_environment(install):
+    assert install("becomes 13; sh first/install.sh; ls /opt/onehall | wc -l") == "1"
+
+
+def test_a_damaged_python_is_not_run(install):
+    output = install("echo >>second/interpreter/micromamba; sh second/install.sh 2>&1 | tail -n 2 | head -n 1")
+    assert output == "interpreter/micromamba"
 
 
 def test_a_platform_that_runs_keeps_its_files_however_many_folders_are_installed(install):
