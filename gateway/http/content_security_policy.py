@@ -27,8 +27,7 @@ PREVIEW_POLICY = (
 )
 """Only the pages that edit service items have a frame, and only their previews can be in one."""
 API_REFERENCE_POLICY = content_security_policy().replace("style-src 'self'", "style-src 'self' 'unsafe-inline'")
-"""Scalar, which draws the API's reference, brings its styles inline. It also probes once for `eval`, and works when
-that is refused."""
+"""Scalar, which draws the API's reference, brings its styles inline."""
 
 
 def policy_with_script(url: str) -> str:

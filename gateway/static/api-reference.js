@@ -42,7 +42,7 @@
     documentDownloadType: "none",
     orderSchemaPropertiesBy: "preserve",
     authentication: { preferredSecurityScheme: "bearer" },
-    onBeforeRequest: renewToken,
+    onRequestBuilt: renewToken,
   };
   // the policy lets the page reach only the host by which it was opened, which may be `localhost`
   if (roles) configuration.servers = [{ url: location.origin }];

@@ -61,7 +61,7 @@ SCRIPTS = {
 right."""
 API_REFERENCE = BUILD / "scalar.js.gz"
 """Scalar, which draws the API's reference. It is compressed here, because the gateway would hold up all other requests
-while it compressed 3.5 MB. The file is complete, so the lock file lists none of Scalar's 300 dependencies."""
+while it compressed 5 MB. The file is complete, so the lock file lists none of Scalar's 300 dependencies."""
 API_REFERENCE_NOTICE = BUILD / "scalar.LICENSE.txt"
 
 BODY_SIZE = "font-size:1.1875rem"

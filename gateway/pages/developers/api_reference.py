@@ -1,7 +1,6 @@
 """The API's reference, which Scalar draws in the browser from our OpenAPI document.
 
-This is the only page that allows inline styles. Scalar tests once whether it may use `eval`, and the Content Security
-Policy must keep blocking this.
+This is the only page that allows inline styles.
 
 Scalar's bundle is self-contained, so its entry in `gateway/styles/package-lock.json` has no `dependencies`. To update
 it, change `version` and `integrity` there by hand (`npm view @scalar/api-reference@VERSION dist.integrity`). An update

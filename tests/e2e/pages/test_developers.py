@@ -65,7 +65,7 @@ def test_the_reference_sends_an_example_in_a_role_under_our_policy(browser, base
         assert second.status == 201
         assert second.request.headers["authorization"] != first.request.headers["authorization"]
 
-        assert page.evaluate("violations") == [["script-src", "eval"]]
+        assert page.evaluate("violations") == []
         assert [url for url in requested if not url.startswith((base, f"blob:{base}"))] == []
         for sent in (first, second):
             token = {"Authorization": sent.request.headers["authorization"]}

@@ -68,7 +68,7 @@ def test_the_library_is_sent_as_it_was_compressed_and_may_be_cached():
     gateway = make_gateway_client(FakeRpc())
     [url] = re.findall(r'src="([^"]*scalar[^"]*)"', gateway.get("/developers/api").text)
     response = gateway.get(url, headers={"Accept-Encoding": "gzip"})
-    assert "@scalar/api-reference" in response.text[:500]
+    assert "window.Scalar=" in response.text
     assert response.headers["content-type"].startswith("text/javascript")
     assert "immutable" in response.headers["cache-control"]
     assert int(response.headers["content-length"]) < len(response.content) / 3
