@@ -4,8 +4,10 @@ from typing import Any
 
 import pytest
 
+from chassis.util import clock
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions import conditional_documents
+from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.requirements.checklist import build
 from services.cases.documents.requirements.views import documents_view, uploads_by_rule
 from services.cases.documents.requirements.ways import Facts
@@ -100,3 +102,24 @@ def test_kiosk_does_not_fold_a_requested_answer_away(missing: dict[str, str]) ->
     page = client.get(f"/kiosk/cases/{kiosk.NUMBER}/correct", headers=EN).text
     disclosure = page.partition("Change other answers too")[0].rpartition("<details")[2]
     assert (" open" in disclosure) == ("field" in missing)
+
+
+def test_an_unsent_upload_does_not_fold_a_requested_answer_away() -> None:
+    form, now = company_answers(), clock.now()
+    about = ("scan", "sub-1", None, kiosk.NUMBER, "old-licence", "old.pdf", 9, 9, (), "clean", None, "application/pdf")
+    unsent = Attachment(*about, None, "web", now, now, answers=2)
+    checklist = build(ITEM, form, Facts(files=[unsent], kept=["old-licence"], is_for_applicant=True))
+    details = {"missing": [{"field": "situation"}]}
+    file = FILE | {
+        "item": checklist.item,
+        "case": CASE | kiosk.OWN | {"form": form, "status": "correction_requested", "answer_by": "2026-11-20"},
+        "history": [FILE["history"][0] | {"event": "case.correction-requested", "details": details}],
+        "actions": ["correct"],
+        "documents": documents_view(checklist),
+        "uploads_by_rule": uploads_by_rule(ITEM["documents"], [unsent], None),
+    }
+    _, client = signed_in({"cases.get_case_file": file})
+    page = client.get(f"/cases/{kiosk.NUMBER}/correct", headers=EN).text
+    assert "old.pdf" in page
+    before_answer = page[page.index('name="_version"') : page.index('name="situation"')]
+    assert "<details" not in before_answer
