@@ -118,6 +118,13 @@ def resolved_items(
     return items
 
 
+def list_needed(item: dict[str, Any], answers: Mapping[str, Any], requested: Collection[str]) -> set[str]:
+    """Return a part's own codes of the documents whose shared files it gets. That its item lists a document is not
+    enough, because the applicant may have handed it in for another department only."""
+    resolved = conditional_documents.resolve(item, answers, requested)
+    return {document["code"] for document in resolved.get("documents", ())}
+
+
 def uploadable(tx: Transaction, parts: Sequence[Part], code: object) -> dict[str, attachments.Document]:
     """Return the rules of the documents that these parts may ask for, whatever their answers are."""
     items = ((tx.item(part.item, part.item_version).description, part.documents) for part in parts)

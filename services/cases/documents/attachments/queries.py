@@ -9,15 +9,19 @@ from sqlalchemy import text
 from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts import access as access_terms
 from onehall.contracts.errors import ActionNotAllowed, NotFound
+from onehall.contracts.questions import conditional_documents
+from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core import access_log
 from services.cases.core import store as case_store
 from services.cases.core.joint_parts import store as joint_store
+from services.cases.core.joint_parts.domain import Part
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import access, domain, joint_documents, result_file, step_files, store
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.attachments.views import to_check_view
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.correction_history import documents_demanded
 
 _TRANSFERRED: Final = text(
     """
@@ -101,7 +105,18 @@ def _part_for(tx: Transaction, attachment: Attachment) -> Case:
     An actor who may see such a part may also read the file. Raise `NotFound` if there is none.
     """
     for part in joint_store.load_parts(tx.session, attachment.joint or ""):
-        documents = joint_documents.uploadable(tx, [part], attachment.document)
-        if part.case and attachment.document in documents and roles.roles_of(tx.actor, part.case):
+        if part.case and roles.roles_of(tx.actor, part.case) and _is_needed(tx, attachment, part, part.case.number):
             return part.case
     raise NotFound("attachment", attachment.id)
+
+
+def _is_needed(tx: Transaction, attachment: Attachment, part: Part, number: str) -> bool:
+    if attachment.document not in joint_documents.uploadable(tx, [part], attachment.document):
+        return False
+    item = tx.item(part.item, part.item_version).description
+    # only its uploader sees an unsent file, and the answers that call for it are not saved yet
+    if attachment.is_unsent or not conditional_documents.has_conditions(item):
+        return True
+    requested = documents_demanded(case_store.load_history(tx, number))
+    needed = joint_documents.list_needed(item, case_store.load_form(tx, number), requested)
+    return attachment.document in {joint_code(part.documents, code) for code in needed}

@@ -88,7 +88,7 @@ _LIST_OF_DRAFT = text(
     f"SELECT {_COLUMNS} FROM attachments"  # noqa: S608
     f" WHERE draft = CAST(:draft AS uuid) AND status <> 'abandoned' AND {_NOT_WITHHELD} ORDER BY created_at, id"
 )
-# a part also gets the files of its joint case; the reader leaves out documents that the part does not ask for
+# a part also gets the files of its joint case; the reader leaves out all but `joint_documents.list_needed`
 _OF_CASE = "(number = :number OR joint = (SELECT joint FROM cases WHERE number = :number))"
 _LIST_OF_CASE = Prepared(
     "attachments_of_case",

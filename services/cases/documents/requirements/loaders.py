@@ -14,6 +14,7 @@ from services.cases.catalogue.validation.automatic_rules import is_generated
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.absences import store as absences
+from services.cases.documents.attachments import joint_documents
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
 from services.cases.documents.attachments.domain import Attachment
@@ -132,6 +133,8 @@ def load_for_page(
         visit=_find_visit(tx.item(case.item, case.item_version), case, has_answers=True),
     )
     facts = add_online_forms(tx, case, found.form, facts)
+    if case.joint:
+        facts = _without_files_of_other_parts(item, found.form, facts)
     return complete(tx, store.CASES, Application(case.number, case.applicant, item, found.form, _keep_lines(facts)))
 
 
@@ -220,13 +223,17 @@ def build_for_cases(
                 visit=visit,
             )
             application = Application(case.number, case.applicant, item.description, forms.get(case.number, {}), facts)
-            built[key] = build_from_rows(tx, application, own)
+            built[key] = build_from_rows(tx, application, own, is_part=case.joint is not None)
         checklists[case.number] = built[key]
     return checklists
 
 
-def build_from_rows(tx: Transaction, case: Application, rows: Sequence[store.Row]) -> Checklist:
+def build_from_rows(
+    tx: Transaction, case: Application, rows: Sequence[store.Row], *, is_part: bool = False
+) -> Checklist:
     facts = store.add_records(_add_known(tx, case.item, case.applicant, case.facts), rows)
+    if is_part:
+        facts = _without_files_of_other_parts(case.item, case.answers, facts)
     return build(case.item, case.answers, _keep_lines(facts))
 
 
@@ -285,6 +292,18 @@ def _may_provide(way: ways.Way, applications: Sequence[Application]) -> bool:
         for application in applications
         for document in list_documents(application.item)
     )
+
+
+def _without_files_of_other_parts(item: dict[str, Any], answers: Mapping[str, Any], facts: Facts) -> Facts:
+    """Unsent files stay, because the answers that call for them are not saved yet."""
+    if not conditional_documents.has_conditions(item):
+        return facts
+    needed = joint_documents.list_needed(item, answers, facts.demanded)
+    files = [file for file in facts.files if file.joint is None or file.is_unsent or file.document in needed]
+    records = dict(facts.records)
+    for way in records.keys() & {ways.UPLOADED, ways.REUSED}:
+        records[way] = {code: at for code, at in records[way].items() if code in needed}
+    return replace(facts, files=files, records=records)
 
 
 def _keep_lines(facts: Facts) -> Facts:

@@ -1,12 +1,14 @@
 """Parts of a joint case may have rows and conditional documents, and their own codes for documents."""
 
 import uuid
+from contextlib import nullcontext
 
 import pytest
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases import personal_data_export
+from services.cases.archive.export import export_case
 from services.cases.casework.case_file import get_case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_form.documents import own_code
@@ -125,3 +127,35 @@ def test_a_part_that_is_withdrawn_while_it_waits_keeps_no_answers(restaurant):
     assert restaurant.count(kept) == 1
     restaurant.whole("withdraw", "sign")
     assert restaurant.count(kept) == 0
+
+
+@pytest.fixture
+def shared_plan(restaurant):
+    """The shop always needs the floor plan, and the food licence needs it only if the restaurant cooks."""
+    sources = part_sources()
+    sources["shop"]["documents"]["plan"] = "厨房平面图"
+    items = compiled(sources)
+    restaurant.catalogue = Catalogue(map(ServiceItem, (bundle_of(items), *items.values())))
+    return restaurant
+
+
+@pytest.mark.parametrize(("cooks", "is_requested"), [(False, False), (False, True), (True, False)])
+def test_a_part_gets_a_shared_file_only_if_its_answers_or_its_staff_call_for_it(shared_plan, cooks, is_requested):
+    restaurant, officer = shared_plan, OFFICERS["medical-insurance"]
+    plan = restaurant.submit(("lease", "plan", "holder-id--r1", PICTURE), cooks=cooks)["plan"]
+    number = restaurant.parts()["food"]["number"]
+    if is_requested:
+        restaurant.act_on_part("food", "request_correction", details={"missing": [{"document": "plan"}]})
+    is_needed = cooks or is_requested
+
+    assert (plan in repr(restaurant.do(get_case_file, number, actor=officer))) == is_needed
+    assert (plan in repr(restaurant.do(list_documents, {"number": number}, actor=officer))) == is_needed
+    checklist = restaurant.do(lambda tx: load_for_case(tx, case_store.load_case(tx.session, number)))
+    assert ("plan" in [line.code for line in checklist.lines]) == is_needed
+    with nullcontext() if is_needed else pytest.raises(NotFound):
+        restaurant.do(get_attachment, plan, actor=officer)
+    restaurant.whole("withdraw", "food")
+    assert (plan in repr(restaurant.do(export_case, number, actor=officer))) == is_needed
+
+    assert restaurant.files_of("shop")["plan"] == restaurant.files_of()["plan"] == [plan]
+    assert restaurant.do(get_attachment, plan, actor=OFFICERS["civil-affairs"])
