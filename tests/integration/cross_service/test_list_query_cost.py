@@ -571,6 +571,7 @@ OF_AREAS = {
         "list_form_materials",
         "list_licence_changes",
         "list_paper_forms",
+        "list_proposals_to_sign",
     ),
     *("list_staff_for_sheet", "list_invited_staff"),
     *("list_clients", "list_event_clients"),

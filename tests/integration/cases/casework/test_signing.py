@@ -22,6 +22,7 @@ from tests.support.cases.joint import CARD, OFFICERS, REGISTRATION, Birth
 from tests.support.cases.proposals import colleague, pass_on, propose, read_signing, send_back, sign
 from tests.support.cases.result_drafts import SUPERVISOR, Office, service
 from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
+from tests.support.checks.sql_counter import counting
 
 STALL = {"code": "signed-stall", "name": "摊点证", "form": "certificate", "electronic": True, "valid_months": 12}
 STALL |= {"fields": ["full_name", "id_number", "place"]}
@@ -467,6 +468,24 @@ def test_several_are_signed_each_by_itself(office):
         office.call("sign_proposals", chosen * 6, actor=signer)
     outcomes = office.call("sign_proposals", chosen, actor=signer)["items"]
     assert [row["outcome"] for row in outcomes] == ["void", "gone", "single", "signed"]
+
+
+def test_the_list_to_sign_has_no_query_per_row(office):
+    signer = colleague(SUPERVISOR, str(uuid.uuid4()))
+    office.sql("UPDATE proposals SET excluded = array_append(excluded, :signer)", signer=signer.subject)
+    office.choose(Level.SIGNED, signers=[signer])
+
+    def count(rows):
+        office.call("list_proposals_to_sign", actor=signer)
+        with counting(office.database) as statements:
+            assert len(office.call("list_proposals_to_sign", actor=signer)["items"]) == rows
+        return len(statements)
+
+    office.propose(office.licence())
+    with_one = count(1)
+    for _ in range(4):
+        office.propose(office.licence())
+    assert count(5) == with_one
 
 
 def test_an_erasure_clears_proposals(office):
