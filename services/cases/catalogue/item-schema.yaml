@@ -9,6 +9,15 @@ properties:
   code: {type: string, pattern: "^[A-Za-z0-9][A-Za-z0-9-]{1,63}$"}
   version: {type: integer, minimum: 1}
   online: {type: boolean}
+  # the other site at which people apply. Such an item is never open. `client` is the site's OAuth client, if it has one
+  external:
+    type: object
+    additionalProperties: false
+    required: [url, name]
+    properties:
+      url: {type: string, minLength: 1}
+      name: {$ref: "#/$defs/languages"}
+      client: {type: string, minLength: 1, maxLength: 64}
   official_code: {type: string, minLength: 1, maxLength: 64}
   # items with the same value are one service in several districts (siblings), and people see one card for them
   service: {$ref: "#/$defs/item"}

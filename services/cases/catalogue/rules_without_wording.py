@@ -29,6 +29,7 @@ _CHANGES_NO_FORM: Final = (
     "authority",
     "service",
     "generated",
+    "external",
     "guide",
     "retention",
     "review_first",

@@ -8,6 +8,7 @@ from functools import cached_property
 from typing import Any
 
 from chassis.domain import department_codes
+from chassis.domain.external_sites import ExternalSite
 from chassis.domain.for_whom import ITEM_RELATIONS
 from onehall.contracts.files import DEFAULT_TYPES, takes_pictures
 from onehall.contracts.questions import Document, Form
@@ -36,6 +37,7 @@ _LISTED = (
     "level",
     "audience",
     "online",
+    "external",
     "generated",
     "handling",
     "promised_days",
@@ -119,6 +121,11 @@ class ServiceItem:
     def is_online(self) -> bool:
         """Whether a case can be filed here. If not, the item only says which department offers it."""
         return bool(self.description["online"])
+
+    @property
+    def external(self) -> ExternalSite | None:
+        """The other site at which people apply. Such an item is never open here."""
+        return ExternalSite.of(self.description)
 
     @property
     def handling(self) -> str | None:

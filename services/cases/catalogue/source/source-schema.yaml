@@ -49,7 +49,7 @@ properties:
   lifted:
     type: object
     # whose item it is and who may apply is never a matter of spelling
-    propertyNames: {not: {enum: [code, official_code, version, online, service, department, authority, region, audience, assurance, verified_identity, handling, agents, automatic, parts]}}
+    propertyNames: {not: {enum: [code, official_code, version, online, external, service, department, authority, region, audience, assurance, verified_identity, handling, agents, automatic, parts]}}
     additionalProperties: {type: object, required: [digest, patch]}
   parts: {minItems: null, items: {required: [item], properties: {optional: {type: boolean}, fields: {minProperties: null}}}}
   # by region; `joint_proposal` writes it
