@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from onehall.contracts.actors import ARCHIVE_SCOPE, RECORDS_SCOPE, WORK_SCOPE
+from onehall.contracts.actors import ARCHIVE_SCOPE, RECORDS_SCOPE, REPORT_SCOPE, WORK_SCOPE
 
 _PERSONAL = ("profile", "email", "cases", RECORDS_SCOPE, "offline_access")
 
@@ -20,7 +20,7 @@ class ClientTemplate:
 
 
 TEMPLATES = {
-    "website": ClientTemplate(_PERSONAL, ("profile",)),
+    "website": ClientTemplate((*_PERSONAL, REPORT_SCOPE), ("profile",)),
     "app": ClientTemplate(_PERSONAL, ("profile", "offline_access")),
     "kiosk": ClientTemplate(_PERSONAL, ("profile", "cases")),
     "system": ClientTemplate(("events", "cases", WORK_SCOPE, ARCHIVE_SCOPE), ("events",)),

@@ -39,6 +39,7 @@ _RULES = {
     "needsRole": "this needs one of these roles: {value}",
     "has": "the account does not have the role {value}",
     "required": "this is missing",
+    "reportGrants": "the scope cases:report needs both of these: {value}",
     "oneCase": "this is the number of several cases; give the number of one of them",
     "owner": "{value} cannot be used: write small letters, digits and -, and not the name of a department",
     "address": "{value} cannot be used: the address needs https and a host, may have a path, and has no user name",

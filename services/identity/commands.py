@@ -25,7 +25,7 @@ from services.identity.core import client_store, platform_clients, store
 from services.identity.core.account_creation import register_account, require_own_name
 from services.identity.core.accounts.domain import DemoDataInProduction
 from services.identity.core.assurance import CHECKED, IN_PERSON, REGISTRY
-from services.identity.core.clients.domain import SECRET_OVERLAP, Client, require_valid_client
+from services.identity.core.clients.domain import SECRET_OVERLAP, Client, add_scopes, require_valid_client
 from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.core.identifiers import invited
 from services.identity.core.identifiers import store as persons
@@ -91,7 +91,7 @@ def grant_to_client(session: Session, client_id: str, scopes: Collection[str], h
     """Give a client more scopes, or another hall, and return it. Its tokens have them from the next one on. Raise
     `InvalidInput` for an unknown id, and if the client may not have them."""
     client = _require_client(session, client_id)
-    granted = replace(client, scopes=tuple(dict.fromkeys((*client.scopes, *scopes))), hall=hall or client.hall)
+    granted = replace(add_scopes(client, scopes), hall=hall or client.hall)
     require_valid_client(granted)
     store.save_client(session, granted)
     return granted

@@ -109,7 +109,7 @@ TABLES: Final[Tables] = {
     "authorization_codes": _of_account(_SECRET, _DAY),
     "browser_sessions": _of_account("sessions", _DAY),
     "client_sessions": _of_account(_SECRET, Keep("until the client is told that the session has ended")),
-    "consents": _of_account("consents"),
+    "consents": _of_account("consents", mentions="reported_sub"),
     "device_authorizations": _of_account(_SECRET, _DAY),
     "pending_sign_ins": _of_account(_SECRET, _DAY),
     "presences": _of_account(_SECRET, _DAY, mentions="clerk"),

@@ -25,6 +25,7 @@ from services.identity.core.clients.domain import (
     CLIENT_CREDENTIALS,
     SECRET_AUTH_METHODS,
     Client,
+    add_scopes,
     require_valid_client,
 )
 from services.identity.core.clients.redirect_uris import has_wildcard
@@ -41,7 +42,7 @@ def add_client(tx: Transaction, new: NewClient) -> ClientWithSecret:
     if new["template"] not in TEMPLATES:
         raise InvalidInput([Fault(pointer="/template", rule="enum", value=new["template"])])
     template = domain.TEMPLATE_CLIENTS[new["template"]]
-    client = replace(template, id=new["id"], scopes=tuple(dict.fromkeys((*template.scopes, *new["scopes"]))))
+    client = add_scopes(replace(template, id=new["id"]), new["scopes"])
     offered = TEMPLATES[new["template"]].scopes
     errors = [Fault(pointer="/scopes", rule="enum", value=scope) for scope in new["scopes"] if scope not in offered]
     if not client.scopes:
@@ -50,7 +51,7 @@ def add_client(tx: Transaction, new: NewClient) -> ClientWithSecret:
     if client.id in _RESERVED_IDS or _ACCOUNT_ID.fullmatch(client.id) or client.has_registered_itself:
         errors.append(Fault(pointer="/id", rule="unique", value=client.id))
     client = replace(client, department=new["department"])
-    if CLIENT_CREDENTIALS in client.grants:
+    if CLIENT_CREDENTIALS in template.grants:
         client = replace(client, hall=new["hall"])
         if client.department is None:
             errors.append(Fault(pointer="/department", rule="required", value=None))

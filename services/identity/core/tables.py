@@ -122,6 +122,15 @@ consents = Table(
     Column("client_id", Text, ForeignKey("clients.id"), primary_key=True),
     Column("scopes", Words, nullable=False),
     Column("given_at", Moment, nullable=False),
+    # the `sub` by which a site that may report cases knows the person. A pairwise subject cannot be reversed
+    Column("reported_sub", Text),
+)
+Index(
+    "consents_by_reported_sub",
+    consents.c.client_id,
+    consents.c.reported_sub,
+    unique=True,
+    postgresql_where=consents.c.reported_sub.is_not(None),
 )
 
 authorization_codes = Table(

@@ -313,7 +313,8 @@ CREATE TABLE consents (
     subject text NOT NULL,
     client_id text NOT NULL,
     scopes text[] NOT NULL,
-    given_at timestamp with time zone NOT NULL
+    given_at timestamp with time zone NOT NULL,
+    reported_sub text
 );
 
 CREATE TABLE conversions (
@@ -907,7 +908,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0073');
+INSERT INTO alembic_version VALUES ('0074');
 
 INSERT INTO history VALUES (0);
 
@@ -1209,6 +1210,8 @@ CREATE INDEX company_members_of_person ON company_members USING btree (person);
 CREATE UNIQUE INDEX company_members_once ON company_members USING btree (company, person) WHERE ((accepted_at IS NOT NULL) AND (ended_at IS NULL));
 
 CREATE UNIQUE INDEX company_members_one_representative ON company_members USING btree (company) WHERE ((role = 'representative'::text) AND (ended_at IS NULL));
+
+CREATE UNIQUE INDEX consents_by_reported_sub ON consents USING btree (client_id, reported_sub) WHERE (reported_sub IS NOT NULL);
 
 CREATE UNIQUE INDEX endpoints_address ON endpoints USING btree (channel, address_hash);
 

@@ -8,13 +8,14 @@ from collections.abc import Iterable
 
 from authlib.oauth2.rfc6749 import InvalidScopeError
 
-from onehall.contracts.actors import RECORDS_SCOPE
+from onehall.contracts.actors import RECORDS_SCOPE, REPORT_SCOPE
 from services.identity.core.clients.domain import SCOPES, Client
 from services.identity.oauth.claims import CLAIMS
 
-_OPTIONAL_SCOPES = frozenset((*CLAIMS, "offline_access", RECORDS_SCOPE))
+_OPTIONAL_SCOPES = frozenset((*CLAIMS, "offline_access", RECORDS_SCOPE, REPORT_SCOPE))
 """Scopes that are ignored if a client requests them without having registered them. Many libraries request them for
-every client. A client may also mean something of its own by `records`.
+every client. A client may also mean something of its own by `records`. A site that requests `cases:report` can
+sign people in before the operator lets it report.
 
 The standard allows this: clients must not rely on the claims that a scope gives (OpenID Connect Core, section 5.4), and
 `offline_access` is ignored where it is not possible (section 11). The token response lists the scopes that the client

@@ -9,7 +9,7 @@ from typing import Any
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from services.identity.core.base import rpc_in_transaction
-from services.identity.oauth import access_changes, access_token_validation
+from services.identity.oauth import access_changes, access_token_validation, report_consents
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.base import ProviderBase, rpc_with_provider
 from services.identity.oauth.endpoints import authorization, device_approval, end_session, router
@@ -29,6 +29,7 @@ class ProtocolEntrypoints(ProviderBase):
 
     get_subject = rpc_with_provider(access_token_validation.get_subject)
     get_token_validity = rpc_with_provider(access_token_validation.get_token_validity)
+    get_consenting_subject = rpc_in_transaction(report_consents.get_consenting_subject)
     list_access_changes = rpc_in_transaction(access_changes.list_access_changes)
 
     @rpc

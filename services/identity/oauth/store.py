@@ -275,6 +275,22 @@ def save_consent(session: Session, subject: str, client_id: str, scopes: frozens
     )
 
 
+def save_reported_sub(session: Session, subject: str, client_id: str, sub: str) -> None:
+    consent = tables.consents.c
+    is_outdated = (
+        consent.subject == subject,
+        consent.client_id == client_id,
+        consent.reported_sub.is_distinct_from(sub),
+    )
+    session.execute(update(tables.consents).where(*is_outdated).values(reported_sub=sub))
+
+
+def find_consenting_subject(session: Session, client_id: str, sub: str) -> str | None:
+    consent = tables.consents.c
+    found = select(consent.subject).join(tables.accounts, tables.accounts.c.subject == consent.subject)
+    return session.execute(found.where(consent.client_id == client_id, consent.reported_sub == sub, *IS_OPEN)).scalar()
+
+
 def remove_expired(session: Session, now: datetime) -> None:
     """Delete expired codes, tokens and sessions, which nobody can use any more."""
     for table in (tables.pushed_requests, tables.client_assertions, tables.initial_access_tokens):

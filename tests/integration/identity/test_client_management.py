@@ -105,6 +105,15 @@ def test_each_template_gives_a_client_that_works(signed_in, operator):
     assert ask_for_token(signed_in, made["system"]).json["scope"] == "events"
 
 
+def test_a_departments_website_can_be_allowed_to_report_its_cases(signed_in, operator):
+    site = add(operator, "website", scopes=["cases", "cases:report"], department="civil-affairs")
+    assert operator("get_client", site)["kind"] == "website"
+    assert ask_for_token(signed_in, site).json["scope"] == "cases:report"
+    with pytest.raises(InvalidInput) as invalid:
+        add(operator, "website", scopes=["cases:report"])
+    assert invalid.value.faults == [{"pointer": "/department", "rule": "required", "value": None}]
+
+
 def test_a_client_that_signs_people_in_has_an_owner_but_not_its_rights(signed_in, operator):
     made = [add(operator, template, department="civil-affairs") for template in ("website", "app", "kiosk")]
     assert [operator("get_client", client)["department"] for client in made] == ["civil-affairs"] * 3

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlsplit
@@ -14,6 +15,7 @@ from onehall.contracts.actors import (
     CHANNELS,
     FILE_SCOPE,
     RECORDS_SCOPE,
+    REPORT_SCOPE,
     TICKETS_SCOPE,
     WORK_SCOPE,
     has_registered_itself,
@@ -43,7 +45,7 @@ MACHINE_SCOPES = (
 """Scopes that give access to the data of everybody. Only machine clients (client credentials grant) can have them,
 because no person can give this permission."""
 
-SCOPES = ("openid", "profile", "email", "offline_access", "cases", RECORDS_SCOPE, *MACHINE_SCOPES)
+SCOPES = ("openid", "profile", "email", "offline_access", "cases", RECORDS_SCOPE, REPORT_SCOPE, *MACHINE_SCOPES)
 AUTHORIZATION_CODE = "authorization_code"
 REFRESH_TOKEN = "refresh_token"  # noqa: S105 (the name of a grant)
 CLIENT_CREDENTIALS = "client_credentials"
@@ -155,6 +157,14 @@ class Client:
         return self.department or self.organisation
 
     @property
+    def own_scopes(self) -> tuple[str, ...]:
+        """The scopes that the client can get for itself. Those that a reporting site has beside `cases:report` are
+        for people's tokens: in its own, `cases` would open all cases of its department."""
+        if REPORT_SCOPE in self.scopes:
+            return (REPORT_SCOPE,)
+        return self.scopes
+
+    @property
     def may_subscribe(self) -> bool:
         return self.owner is not None and "events" in self.scopes
 
@@ -191,6 +201,14 @@ class Client:
         return scopes <= frozenset(self.scopes)
 
 
+def add_scopes(client: Client, scopes: Iterable[str]) -> Client:
+    """Return the client with more scopes. A site that may report cases also gets the grant for its own token."""
+    changed = replace(client, scopes=tuple(dict.fromkeys((*client.scopes, *scopes))))
+    if REPORT_SCOPE in changed.scopes and CLIENT_CREDENTIALS not in changed.grants:
+        return replace(changed, grants=(*changed.grants, CLIENT_CREDENTIALS))
+    return changed
+
+
 def require_valid_client(client: Client) -> None:
     """Raise `InvalidInput` if something about the client is wrong. The error lists everything that is wrong."""
     errors = [] if CLIENT_ID.fullmatch(client.id) else [Fault(pointer="/id", rule="pattern", value=CLIENT_ID.pattern)]
@@ -220,7 +238,7 @@ def require_valid_client(client: Client) -> None:
     # not use pairwise subjects either, because the delegation token names people by their public one
     if TOKEN_EXCHANGE in client.grants and (client.is_public or client.subject_type == PAIRWISE):
         errors.append(Fault(pointer="/grants", rule="not", value=TOKEN_EXCHANGE))
-    errors += _owner_errors(client) + _token_errors(client)
+    errors += _owner_errors(client) + _report_errors(client) + _token_errors(client)
     if errors:
         raise InvalidInput(errors)
 
@@ -270,6 +288,25 @@ def _work_errors(client: Client) -> list[Fault]:
         errors.append(Fault(pointer="/id", rule="maxLength", value=MAX_ASSIGNEE_LENGTH))
     if client.hall is not None and not is_part(client.hall):
         errors.append(Fault(pointer="/hall", rule="format", value=_ONE_WORD))
+    return errors
+
+
+def _report_errors(client: Client) -> list[Fault]:
+    """Return what is wrong with the client as a site that reports its cases."""
+    if REPORT_SCOPE not in client.scopes:
+        return []
+    errors = []
+    # Each report needs a saved consent. None is saved for a first-party client, or in the device flow.
+    if client.first_party or client.has_registered_itself or DEVICE_CODE in client.grants:
+        errors.append(Fault(pointer="/scopes", rule="not", value=REPORT_SCOPE))
+    grants = [AUTHORIZATION_CODE, CLIENT_CREDENTIALS]
+    if not set(grants) <= set(client.grants):
+        errors.append(Fault(pointer="/grants", rule="reportGrants", value=grants))
+    if client.department is None:
+        errors.append(Fault(pointer="/department", rule="required", value=None))
+    # The service items that name the client limit what it reports. A hall would only seem to.
+    if client.hall is not None:
+        errors.append(Fault(pointer="/hall", rule="not", value=client.hall))
     return errors
 
 

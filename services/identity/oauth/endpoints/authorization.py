@@ -12,13 +12,14 @@ from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import AccessDeniedError, InvalidRequestError
 from authlib.oidc.core.errors import ConsentRequiredError, LoginRequiredError
 
-from onehall.contracts.actors import SILENT
+from onehall.contracts.actors import REPORT_SCOPE, SILENT
 from services.identity.authentication.auth_factors.sign_in_methods import get_reauthentication_methods
 from services.identity.authentication.sessions import store as sessions
 from services.identity.authentication.sessions.domain import BrowserSession
 from services.identity.authentication.upstreams import login_buttons
 from services.identity.core.assurance import CHECKED, IN_PERSON
 from services.identity.core.encryption import hash_secret
+from services.identity.oauth import report_consents
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.domain import is_login_fresh, needs_consent
 from services.identity.oauth.endpoints import authorization_request, pushed_requests, response_modes
@@ -98,6 +99,8 @@ def _authorize(provider: Provider, auth_request: AuthorizationRequest, secret_ha
             sessions.spend_sign_in(provider.session, secret_hash, auth_request.request_id)
         if decision == "deny":
             raise AccessDeniedError
+        if REPORT_SCOPE in auth_request.scopes:
+            report_consents.save_reported_sub(provider, auth_request.client, signed_in.account.subject)
         code = auth_request.grant.issue_code(signed_in)
     except OAuth2Error as error:
         raise _with_redirect(auth_request, error) from None

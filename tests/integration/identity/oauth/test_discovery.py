@@ -9,7 +9,7 @@ import pytest
 
 from gateway.i18n import LANGUAGES
 from gateway.pages.auth import oauth_endpoints
-from onehall.contracts.actors import FILE_SCOPE
+from onehall.contracts.actors import FILE_SCOPE, REPORT_SCOPE
 from onehall.contracts.errors import InvalidInput
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.tables import logout_notices
@@ -19,6 +19,9 @@ from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_driver import BASE, SECRETS, basic, claims_of, header_of, returned
 from tests.support.repository import ROOT, find_files
+
+REPORTS = {"grants": ("authorization_code", "client_credentials"), "department": "civil-affairs"}
+"""What a client needs for the scope `cases:report`."""
 
 RELEASED = ROOT / "tests/contract/released"
 ALGORITHMS = ("ES256", "RS256", "PS256", "HS256", "none")
@@ -242,6 +245,9 @@ def test_every_advertised_scope_can_be_granted(driver, document):
             client = driver.add_client(grants=("client_credentials",), scopes=(scope,), **owner)
             reply = driver.as_client(client.id, "token", grant_type="client_credentials", scope=scope)
             assert reply.json["scope"] == scope
+        elif scope == REPORT_SCOPE:
+            assert driver.tokens(driver.add_client(scopes=(scope,), **REPORTS).id, scope=scope)["scope"] == scope
+            assert driver.tokens("web", scope=f"openid {scope}")["scope"] == "openid"
         elif scope == "records":
             assert driver.tokens(driver.add_client(scopes=(scope,)).id, scope=scope)["scope"] == scope
             assert driver.tokens("web", scope="openid records")["scope"] == "openid"
@@ -256,7 +262,7 @@ def test_every_advertised_scope_can_be_granted(driver, document):
 
 def test_advertised_claims_are_the_issued_ones(driver, document):
     scope = " ".join(scope for scope in document["scopes_supported"] if scope not in MACHINE_SCOPES)
-    client = driver.add_client(scopes=tuple(scope.split()), userinfo_alg="ES256")
+    client = driver.add_client(scopes=tuple(scope.split()), userinfo_alg="ES256", **REPORTS)
     tokens = driver.tokens(client.id, scope=scope)
     issued_claims = (
         claims_of(driver.userinfo(tokens["access_token"]).text).keys() | claims_of(tokens["id_token"]).keys()
