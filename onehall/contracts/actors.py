@@ -38,6 +38,8 @@ ARCHIVE_SCOPE = "cases:archive"
 """The scope of a department's archive system. It gets the packages of ended cases, and nothing else."""
 RECORDS_SCOPE = "records"
 """The scope of a client that may show people their records. Only an operator gives it, and each person must consent."""
+REPORT_SCOPE = "cases:report"
+"""The scope of a site that reports its own cases. Only an operator gives it, and each person must consent."""
 TICKETS_SCOPE = "tickets"
 """The scope of a hall's queue machine."""
 
@@ -176,6 +178,12 @@ class Actor:
         """Whether the request comes from a department's own case system, which works on the cases that are assigned to
         it. Its client id (`subject`) is then the assignee."""
         return self.subject == self.client and self.department is not None and WORK_SCOPE in self.scopes
+
+    @property
+    def is_site(self) -> bool:
+        """Whether the request comes from a department's site, with its own token. A person's token has the same scope,
+        and reports nothing."""
+        return self.subject == self.client and self.department is not None and REPORT_SCOPE in self.scopes
 
     @property
     def is_partner(self) -> bool:
