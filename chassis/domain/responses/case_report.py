@@ -95,6 +95,24 @@ class ReportFinding(TypedDict):
     """`missing`, `not-accepted` or `only-seen`."""
 
 
+class ServiceShare(TypedDict):
+    services: int
+    """All services of the region, also those that are only a guide or lead to another site."""
+    count: int
+    unknown: int
+    """Services whose guides do not say whether they belong to `count`."""
+    share: float | None
+    """`count` of `services`. None if no guide says."""
+
+
+class ServiceShares(TypedDict):
+    """The catalogue as it is today, whichever month was asked for."""
+
+    wholly_online: ServiceShare
+    immediate: ServiceShare
+    """Services that promise zero days."""
+
+
 class CaseReport(TypedDict):
     month: str
     """Like `2026-11`."""
@@ -114,5 +132,6 @@ class CaseReport(TypedDict):
     """In the order of their codes."""
     findings: list[ReportFinding]
     """At most 20, most cases first."""
+    services: ServiceShares
     records: NotRequired[RecordComparison]
     """Enquiries and proofs, which are no cases. It is missing if the region's registers had none in either month."""

@@ -16,6 +16,8 @@ class RatingFigures(TypedDict):
     bad: int | None
     good_rate: float | None
     """The share of ratings with a score of 3 to 5, from 0 to 1. Ratings count for whoever served."""
+    response_rate: float | None
+    """The ratings as a share of the encounters, without default ratings."""
     answered_rate: float | None
     """The share of bad ratings that were answered."""
     settled_rate: float | None

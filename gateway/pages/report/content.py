@@ -11,6 +11,7 @@ from chassis.domain.rating_publication import find_completion
 from chassis.domain.working_days import day_of
 from gateway.pages.report.attention import Concern, choose_concerns
 from gateway.pages.report.figures import ALL, DECIDED, FILED, GOOD_RATE, KEY, LATE, ON_TIME, RATED, SHOWN, Figure
+from gateway.pages.report.indicators import list_indicators
 from gateway.pages.report.queries import Report, Row
 from gateway.pages.report.trends import Trend, draw_trend, read_history
 
@@ -87,6 +88,14 @@ class Definition:
 
 
 @dataclass(frozen=True, slots=True)
+class IndicatorRow:
+    name: str
+    value: str
+    before: str
+    definition: str
+
+
+@dataclass(frozen=True, slots=True)
 class Content:
     """`columns` name the cells of `total` and of every row. `first_month` and `last_month` label the trends."""
 
@@ -97,6 +106,8 @@ class Content:
     warnings: list[str]
     key_figures: list[KeyFigure]
     other_figures: list[Tile]
+    indicator_columns: list[str]
+    indicators: list[IndicatorRow]
     months: list[str]
     first_month: str
     last_month: str
@@ -131,6 +142,13 @@ def write_content(report: Report, zone: ZoneInfo) -> Content:
         other_figures=[
             Tile(translate(figure.label), _compare(total, figure, report)) for figure in SHOWN if figure not in KEY
         ],
+        indicator_columns=[
+            translate("report.indicator"),
+            report.name_month(report.month),
+            translate("report.before"),
+            translate("report.definition"),
+        ],
+        indicators=_write_indicators(report),
         months=[report.name_month(month) for month in months],
         first_month=translate.short_month(months[0]),
         last_month=translate.short_month(months[-1]),
@@ -224,6 +242,15 @@ def _write_key_figure(total: Row, figure: Figure, report: Report) -> KeyFigure:
         values=[value.format(figure) for value in read_history(report, figure).values()],
         trend=draw_trend(report, figure),
     )
+
+
+def _write_indicators(report: Report) -> list[IndicatorRow]:
+    rows = []
+    for indicator in list_indicators(report):
+        value = indicator.value.format(indicator.figure)
+        before = indicator.before.format(indicator.figure)
+        rows.append(IndicatorRow(indicator.name, value, before, indicator.definition))
+    return rows
 
 
 def _write_row(row: Row, report: Report) -> TableRow:

@@ -25,6 +25,7 @@ async def to_pdf(report: Report, zone: ZoneInfo) -> bytes:
             "responsible": translate("report.responsible"),
             "key-figures": translate("report.key-figures"),
             "other-figures": translate("report.other-figures"),
+            "indicators": translate("report.indicators"),
             "history": translate("report.history"),
             "month": translate("figures.month"),
             "before": translate("report.before"),

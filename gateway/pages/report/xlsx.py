@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 from chassis.formats.xlsx.workbooks import Cell, Share, Sheet, workbook
 from gateway.pages.report.content import write_content
 from gateway.pages.report.figures import ALL, KEY, Figure, Value
+from gateway.pages.report.indicators import list_indicators
 from gateway.pages.report.queries import Report, Row
 from gateway.pages.report.trends import read_history
 
@@ -39,6 +40,7 @@ async def to_xlsx(report: Report, zone: ZoneInfo) -> bytes:
         Sheet([content.title, translate("figures.definitions")], notes, translate("figures.definitions")),
         # last, because programs that read the workbook may count on the positions of the others
         _make_history_sheet(report),
+        _make_indicator_sheet(report, content.indicator_columns),
     )
 
 
@@ -69,6 +71,15 @@ def _make_history_sheet(report: Report) -> Sheet:
         lines.append(cells)
     headings = [translate("figures.month"), *(translate(figure.label) for figure in KEY)]
     return Sheet(headings, lines, translate("report.history"))
+
+
+def _make_indicator_sheet(report: Report, headings: Sequence[str]) -> Sheet:
+    lines: list[Sequence[Cell]] = []
+    for indicator in list_indicators(report):
+        value = _to_cell(indicator.value, indicator.figure)
+        before = _to_cell(indicator.before, indicator.figure)
+        lines.append((indicator.name, value, before, indicator.definition))
+    return Sheet(headings, lines, report.translate("report.indicators"))
 
 
 def _to_cell(value: Value, figure: Figure) -> Cell:

@@ -87,6 +87,19 @@
 #tiles(said.other_figures.map(tile))
 #if said.records != "" { par(said.records) }
 
+#block(breakable: false, above: 8mm, {
+  heading(level: 2, words.indicators)
+  set text(size: 8.5pt)
+  table(
+    columns: (32mm, auto, auto, 1fr),
+    align: (left, right, right, left),
+    inset: (x: 1.6mm, y: 1.7mm),
+    stroke: (_, y) => (bottom: if y == 0 { 0.8pt + brand } else { rule }),
+    table.header(..said.indicator_columns.map(name => text(weight: "bold", fill: brand, name))),
+    ..said.indicators.map(row => (row.name, strong(row.value), row.before, small(row.definition))).flatten()
+  )
+})
+
 // the numbers beside a bar say the same, so it is left out for those who cannot see it
 #let bar(percent) = pdf.artifact(block(width: 100%, height: 2.6mm, fill: rgb("#f3b9b1"), rect(width: percent * 1%, height: 100%, fill: brand)))
 #let unknown = pdf.artifact(line(length: 100%, stroke: (paint: quiet, thickness: 0.8pt, dash: "dotted")))

@@ -70,6 +70,7 @@ def _figures(counts: store.Counts, hiding: Suppression) -> RatingFigures:
         "rated": public["rated"],
         "bad": public["bad"],
         "good_rate": public["good_rate"],
+        "response_rate": public["response_rate"],
         "answered_rate": public["answered_rate"],
         "settled_rate": public["settled_rate"],
         "bounds": public["bounds"],

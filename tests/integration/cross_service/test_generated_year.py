@@ -185,6 +185,13 @@ def test_the_cases_of_the_leaders_report_equal_the_recount(played, facts):
     assert compare.differences == []
 
 
+def test_the_services_of_the_leaders_report_equal_the_recount(played):
+    compare = Comparison()
+    for area in AREAS:
+        compare.row(area, read_report(played, MONTHS[-1], area)["services"], recount.count_services(area))
+    assert compare.differences == []
+
+
 def test_the_public_figures_equal_the_recount(played, facts):
     compare = Comparison(played.rating_settings.figures_smallest_count)
 
@@ -228,7 +235,8 @@ def test_a_month_that_is_over_lacks_no_more_ratings_than_are_too_few_to_show(pla
 def test_the_ratings_of_the_leaders_report_equal_the_recount(played, facts):
     def count(group):
         counted = count_ratings(group)
-        return {name: counted[name] for name in ("rated", "bad", "good_rate", "answered_rate", "settled_rate")}
+        names = ("rated", "bad", "good_rate", "response_rate", "answered_rate", "settled_rate")
+        return {name: counted[name] for name in names}
 
     compare = Comparison(played.rating_settings.figures_smallest_count)
     for month, before in zip(MONTHS, ["2024-12", *MONTHS], strict=False):

@@ -61,6 +61,11 @@ def list_months(last="2026-11"):
     return [f"{number // 12}-{number % 12 + 1:02}" for number in numbers]
 
 
+def service_share(count, unknown=0, services=200):
+    share = count / services if unknown < services else None
+    return {"services": services, "count": count, "unknown": unknown, "share": share}
+
+
 def case_report(**changes):
     history = dict.fromkeys(list_months(changes.get("month", "2026-11")), month_of_cases())
     return {
@@ -75,12 +80,13 @@ def case_report(**changes):
         "departments": [],
         "regions": [],
         "findings": [],
+        "services": {"wholly_online": service_share(90, unknown=20), "immediate": service_share(50)},
     } | changes
 
 
 def ratings(rated=200, bad=10, settled=0.5, **bounds):
     good = round(1 - bad / rated, 4) if rated and bad else None
-    shares = {"good_rate": good, "answered_rate": settled, "settled_rate": settled}
+    shares = {"good_rate": good, "response_rate": 0.35, "answered_rate": settled, "settled_rate": settled}
     return {"rated": rated, "bad": bad, **shares, "bounds": bounds, "upper_bounds": {}}
 
 

@@ -235,6 +235,8 @@ def _guide(service):
         "statutory_days": service.statutory_days,
         "documents": {f"m-{number}": name for number, name in enumerate(service.documents)},
     }
+    if service.handling:
+        guide["handling"] = service.handling
     if service.approval == record.AUTOMATIC:
         guide |= {"automatic": {"assurance": 2}, "result": {"effect": "decides"}}
     if service.approval == record.OFFERED:

@@ -39,6 +39,7 @@ class Service:
     statutory_days: int = 10
     approval: str = BY_OFFICER
     kind: str = "public-service"
+    handling: str | None = None
 
     @property
     def documents(self) -> list[str]:
@@ -46,14 +47,14 @@ class Service:
 
 
 SERVICES = (
-    Service("year-meals", "ageing", NORTH),
+    Service("year-meals", "ageing", NORTH, handling="online"),
     Service("year-visits-hill", "ageing", HILL, 5, 5),
     Service("year-visits-river", "ageing", RIVER, 1, 20),
     Service("year-parking", "housing", NORTH, 2, 6, kind="licence"),
     Service("year-rent", "housing", SOUTH),
     Service("year-repairs", "welfare", LAKE),
     Service("year-freight", "transport", CITY, 10, 20, kind="licence"),
-    Service("year-bus-pass", "ageing", SOUTH, approval=AUTOMATIC),
+    Service("year-bus-pass", "ageing", SOUTH, 0, approval=AUTOMATIC, handling="online"),
     Service("year-heating", "ageing", HILL, approval=OFFERED),
 )
 

@@ -14,7 +14,7 @@ from fractions import Fraction
 
 import holidays
 
-from tests.support.year.record import CHINA, ENCOUNTERS, TODAY, Case, Rating, Year
+from tests.support.year.record import CHINA, ENCOUNTERS, SERVICES, TODAY, Case, Rating, Year
 
 _CALENDAR = holidays.country_holidays("CN")
 _DAY = timedelta(days=1)
@@ -106,6 +106,19 @@ def count_for_leaders(facts: Facts) -> dict:
         "corrections": tally["corrections"],
         "documents_needed": tally["needed"],
         "documents_spared": tally["spared"],
+    }
+
+
+def count_services(area: str) -> dict:
+    services = [service for service in SERVICES if service.region.startswith(area.removesuffix("00"))]
+    online = sum(service.handling == "online" for service in services)
+    silent = sum(service.handling is None for service in services)
+    at_once = sum(service.promised_days == 0 for service in services)
+    total = len(services)
+    online_share = _share(online, total, 4) if silent < total else None
+    return {
+        "wholly_online": {"services": total, "count": online, "unknown": silent, "share": online_share},
+        "immediate": {"services": total, "count": at_once, "unknown": 0, "share": _share(at_once, total, 4)},
     }
 
 

@@ -24,6 +24,7 @@ from services.cases.reports.findings import store as finding_store
 from services.cases.reports.findings import totals
 from services.cases.reports.findings.queries import describe_finding
 from services.cases.reports.leaders import store
+from services.cases.reports.leaders.service_shares import count_services
 from services.cases.reports.leaders.tally import Tally
 from services.cases.reports.statistics import store as statistics
 from services.cases.reports.statistics import subregions
@@ -84,6 +85,7 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
             for part in sorted(by_region)
         ],
         findings=[_describe(tx, row, current) for row in findings],
+        services=count_services(tx.catalogue, area or ""),
     )
     if records := record_enquiries.compare_months(tx.session, current, area or ""):
         report["records"] = records

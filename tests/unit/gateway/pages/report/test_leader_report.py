@@ -22,6 +22,7 @@ from tests.support.gateway.leader_report import (
     rating_report,
     ratings,
     region,
+    service_share,
 )
 
 HOUSING = department("housing", named("住建局", "Housing"), current=month_of_cases(late=18), overdue=12)
@@ -233,6 +234,45 @@ def test_pdf_and_workbook_have_the_twelve_months():
     rows = list(load_workbook(io.BytesIO(gateway.get("/report.xlsx").content))["近 12 个月"].values)
     assert len(rows) == 13
     assert rows[2:4] == [("2026年1月", None, None, None, None, "≥69%"), ("2026年2月", 3_000, 0.9, 0.6, 90, None)]
+
+
+INDICATORS = [
+    ("按时办结率", "97.9%", "100%", "办结的办件中，未超过承诺办结时限的比例"),
+    ("网办率", "60%", "60%", "申报的办件中，通过网站或应用提交的比例"),
+    ("全程网办率", "≥45%", "–", "办事指南注明可以全程网办的事项"),
+    ("即办率", "25%", "–", "承诺当天办结"),
+    ("主动评价率", "35%", "35%", "当月的评价数占可评价的服务次数的比率"),
+    ("差评整改率", "50%", "50%", "当月的差评中已整改的比率"),
+]
+
+
+def read_indicators(page):
+    listed = re.search(r"oh-report-indicators.*?</dl>", page, re.DOTALL)[0]
+    return "".join(re.sub("<.*?>", "", listed).split())
+
+
+@pytest.mark.slow
+def test_page_pdf_and_workbook_have_the_six_indicators_each_beside_its_definition():
+    _, gateway = as_leader(BUSY, RATED)
+    shown = read_indicators(gateway.get("/report").text)
+    pages = PdfReader(io.BytesIO(gateway.get("/report.pdf").content)).pages
+    printed = "".join("".join(page.extract_text() for page in pages).split())
+    _, *rows = load_workbook(io.BytesIO(gateway.get("/report.xlsx").content))["考核指标"].values
+    for (name, value, before, definition), row in zip(INDICATORS, rows, strict=True):
+        assert f"{name}{value}上月{before}{definition}" in shown
+        assert f"{name}{value}{before}{definition}" in printed
+        assert row[0] == name
+        assert row[3].startswith(definition)
+    assert [row[1] for row in rows] == [0.979, 0.6, "≥45%", 0.25, 0.35, 0.5]
+    assert "目前200项中有90项。办事指南未注明的有20项" in shown
+
+
+def test_an_indicator_that_nobody_knows_is_no_zero():
+    services = {"wholly_online": service_share(0, unknown=200), "immediate": service_share(0)}
+    shown = read_indicators(open_page(BUSY | {"services": services}, ServiceUnavailable("rating")))
+    assert "全程网办率–上月" in shown
+    assert "主动评价率–上月" in shown
+    assert "即办率0%上月" in shown
 
 
 def test_many_bounds_are_counted_and_none_is_singled_out():
