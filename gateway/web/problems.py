@@ -22,6 +22,7 @@ from gateway.web.warning_texts import describe_warning, is_approval_warning
 from onehall.contracts import errors
 from onehall.contracts.approval_warnings import NEED_REASON
 from onehall.contracts.errors import Fault, InvalidInput, ServiceError
+from onehall.contracts.external_cases import REFILL
 
 RETRY_AFTER = "5"
 
@@ -105,6 +106,11 @@ PROBLEM_OF_ERROR: dict[type[Exception], Problem] = {
     errors.TooManyNewSubscriptions: Problem(409, "too-many-new-subscriptions"),
     errors.AgreementNeeded: Problem(403, "agreement-needed"),
     errors.FilingNotAgreed: Problem(403, "filing-not-agreed"),
+    errors.ConsentNeeded: Problem(403, "consent-needed"),
+    errors.ReportConflict: Problem(409, "report-conflict"),
+    errors.ExternalCaseRemoved: Problem(410, "external-case-removed"),
+    errors.TooManyExternalCases: Problem(429, "too-many-external-cases"),
+    errors.TooManyStatusChanges: Problem(429, "too-many-status-changes"),
     errors.ReplayUnderWay: Problem(409, "replay-under-way"),
     errors.ReplayTooSoon: Problem(409, "replay-too-soon"),
     errors.TooManyWaiting: Problem(409, "too-many-waiting"),
@@ -248,6 +254,8 @@ _RETRY_AFTER_OF_ERROR: dict[type[Exception], str] = {
     errors.WebhookTestUnderWay: RETRY_AFTER,
     errors.WebhookJustResumed: "10",
     errors.TooManyNewSubscriptions: "3600",
+    errors.TooManyExternalCases: str(REFILL.seconds),
+    errors.TooManyStatusChanges: str(REFILL.seconds),
 }
 """After how many seconds a client may retry a request that came too early."""
 
@@ -288,6 +296,8 @@ _EXTENSIONS: dict[type[Exception], tuple[tuple[str, int], ...]] = {
     errors.TooManySubscriptions: (("limit", 0),),
     errors.TooManyNewSubscriptions: (("limit", 0),),
     errors.TooManyWaiting: (("limit", 0),),
+    errors.TooManyExternalCases: (("limit", 0),),
+    errors.TooManyStatusChanges: (("limit", 0),),
 }
 """The arguments of an exception that the response to the client shows. Each has its name in the response, and its index
 among the exception's arguments."""
@@ -299,6 +309,7 @@ _DETAIL_OF_NEED = {
     errors.ANOTHER_OFFICER: "problem.another-officer",
     errors.ASSIGNMENT: "problem.not-assigned",
     errors.APPLICANT: "problem.only-applicant",
+    errors.OTHER_SITE: "problem.other-site",
 }
 
 

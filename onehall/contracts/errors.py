@@ -95,6 +95,9 @@ VERIFIED_IDENTITY = "verified-identity"
 VERIFIED_APPLICANT = "verified-applicant"
 """An argument of `NotPermitted`: the item demands a verified identity, and the represented person has none."""
 
+OTHER_SITE = "other-site"
+"""An argument of `NotPermitted`: the service does not name the reporting client, or belongs to another department."""
+
 OWN_CASE = "own-case"
 """An argument of `NotPermitted`: the officer is a guardian or an agent of the applicant, so a colleague has to act."""
 
@@ -250,6 +253,28 @@ class FilingNotAgreed(ServiceError):
     """Raised when a partner files a case without an agreement that names the service item. Args: the item."""
 
 
+class ConsentNeeded(ServiceError):
+    """Raised when a site reports a new case of somebody who has not consented. It has no args, because the site must
+    not learn whether the person has an account."""
+
+
+class ReportConflict(ServiceError):
+    """Raised when a site reports a version of its case again, with other content. Args: the version."""
+
+
+class ExternalCaseRemoved(ServiceError):
+    """Raised when a site reports a case that was removed. It has no args, because the site must not learn whether the
+    person has closed their account."""
+
+
+class TooManyExternalCases(ServiceError):
+    """Raised when a site has reported too many new cases for one person. Args: how many are allowed at once."""
+
+
+class TooManyStatusChanges(ServiceError):
+    """Raised when a site has changed the status of one case too often. Args: how many changes are allowed at once."""
+
+
 class ReplayUnderWay(ServiceError):
     """Raised when somebody requests a replay of a subscription while one is running. Only one such request can run at a
     time. Args: the subscription's name."""
@@ -350,6 +375,11 @@ ERROR_OF_PATH: dict[str, type[ServiceError]] = {
         TooManyNewSubscriptions,
         AgreementNeeded,
         FilingNotAgreed,
+        ConsentNeeded,
+        ReportConflict,
+        ExternalCaseRemoved,
+        TooManyExternalCases,
+        TooManyStatusChanges,
         ReplayUnderWay,
         ReplayTooSoon,
         TooManyWaiting,

@@ -54,6 +54,7 @@ _OFFERS = table("offers", column("id", UUID(as_uuid=False)), column("content", L
 _UNREAD_CELLS = table("offer_unread_cells", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _ENQUIRIES = table("record_enquiries", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _PROOFS = table("record_proofs", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
+_EXTERNAL_CASES = table("external_cases", column("number", Text), column("content", LargeBinary))
 _ADDRESSES = table("case_addresses", column("number", Text), column("content", LargeBinary))
 
 OF_WEBHOOK_KEY: Final = (
@@ -87,6 +88,7 @@ OF_CASES_KEY: Final = (
     EncryptedColumn(_FORM_VERSIONS, "content", "id", encryption.FORM_VERSIONS, associated_data=_by_id),
     EncryptedColumn(_OFFERS, "content", "id", encryption.OFFERS, associated_data=_by_id),
     EncryptedColumn(_UNREAD_CELLS, "content", "id", encryption.OFFERS, associated_data=_by_id),
+    EncryptedColumn(_EXTERNAL_CASES, "content", "number", encryption.EXTERNAL_CASES, associated_data=_by_id),
     EncryptedColumn(_ADDRESSES, "content", "number", encryption.ADDRESSES, associated_data=_by_id),
     EncryptedColumn(evidence_checks, "reason", "id", encryption.EVIDENCE, associated_data=_by_id),
     EncryptedColumn(_PROOFS, "content", "id", encryption.PROOFS, associated_data=_by_id),

@@ -157,6 +157,10 @@ TABLES: Final[Tables] = {
         export=Withheld("only its corrections are, with the waiting part"),
         mentions="actor_subject",
     ),
+    # The site keeps the record of its case, so this copy is only for the person's use.
+    "external_cases": Personal(
+        "applicant", merge=MOVE, closing=DELETE, export="external_cases.items", retention=WITH_ACCOUNT
+    ),
     # Declarations and evidence
     "declarations": _of_case("cases.items.declarations", mentions="declared_by"),
     "joint_declarations": PartOf(
@@ -258,6 +262,7 @@ TABLES: Final[Tables] = {
     "clerk_enquiries": NotPersonal(staff="clerk"),
     "record_counts": NotPersonal(),
     "record_types": NotPersonal(),
+    "removed_external_cases": NotPersonal(),
     "registries": NotPersonal(),
     "document_type_sources": NotPersonal(),
     "last_backup": NotPersonal(),

@@ -46,6 +46,7 @@ LEFT_OUT = {
     "about other cases": "results_to_review joint_cases joint_parts joint_declarations",
     "also about unused evidence; used evidence has the time of its consent": "evidence_consents",
     "only for notifications and the progress page": "case_addresses progress_access",
+    "cases of other sites, which archive them": "external_cases removed_external_cases",
     "the hall's queue; the history has the visit": "counters tickets",
 }
 

@@ -106,6 +106,9 @@ EXAMPLE = {
     "rectification": "k7mn-p3xq-9rtw",
     "place": "w2pn-4xhd-k7mq",
     "task": "to-verify",
+    "site": "tax.example",
+    "status": "closed",
+    "invitation": "wanted",
     "sealed": "eyJhbGciOiJFQ0RILUVTIiwiZW5jIjoiQTI1NkdDTSJ9..aXY.c2VhbGVk.dGFn",
 }
 

@@ -4,6 +4,7 @@ from datetime import date, datetime
 from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 from chassis.domain.responses import LanguageText
+from chassis.domain.responses.external_cases import FirstExternalCases
 from chassis.domain.responses.bookings import OwnBooking
 from chassis.domain.responses.for_whom import ForWhomView
 from chassis.domain.responses.offices import CaseOffices, Office
@@ -267,6 +268,7 @@ class CasesByState(TypedDict):
     waiting: list[dict[str, Any]]
     under_way: FirstCases
     done: FirstCases
+    external: NotRequired[FirstExternalCases]
     has_more_ready: NotRequired[bool]
     companies: NotRequired[CompanyTasks]
     certificates: NotRequired[list[HeldCertificate]]

@@ -71,6 +71,12 @@ from onehall.contracts.events.evidence import (
     EvidenceRequested,
     EvidenceWithdrawn,
 )
+from onehall.contracts.events.external_cases import (
+    ExternalCaseChanged,
+    ExternalCaseClosed,
+    ExternalCaseDeleted,
+    ExternalCaseEvent,
+)
 from onehall.contracts.events.handling import (
     CaseAssigned,
     CaseDelegated,
@@ -245,6 +251,9 @@ EVENTS: tuple[type[Event], ...] = (
     CertificateRevoked,
     OfferMade,
     TicketChanged,
+    ExternalCaseChanged,
+    ExternalCaseClosed,
+    ExternalCaseDeleted,
     AnswerDue,
     AppointmentNear,
     PartNotBegun,
@@ -550,6 +559,10 @@ __all__ = [
     "StepReturned",
     "SubscriptionTested",
     "TicketChanged",
+    "ExternalCaseChanged",
+    "ExternalCaseClosed",
+    "ExternalCaseDeleted",
+    "ExternalCaseEvent",
     "WardCasesHeld",
     "WebhookFailed",
     "WorkAppointmentOff",

@@ -20,6 +20,7 @@ RESULTS: Final = "onehall.cases.results"
 RESULT_ENTRIES: Final = "onehall.cases.result-entries"
 PROPOSALS: Final = "onehall.cases.proposals"
 EVIDENCE: Final = "onehall.cases.evidence"
+EXTERNAL_CASES: Final = "onehall.cases.external-cases"
 ADDRESSES: Final = "onehall.cases.addresses"
 STEPS: Final = "onehall.cases.step-records"
 FORM_VERSIONS: Final = "onehall.cases.form-versions"
@@ -56,6 +57,7 @@ class Ciphers:
     result_entries: DataCipher
     proposals: DataCipher
     evidence: DataCipher
+    external_cases: DataCipher
     addresses: DataCipher
     steps: DataCipher
     form_versions: DataCipher
@@ -84,6 +86,7 @@ def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
         result_entries=DataCipher(key, RESULT_ENTRIES, other_key),
         proposals=DataCipher(key, PROPOSALS, other_key),
         evidence=DataCipher(key, EVIDENCE, other_key),
+        external_cases=DataCipher(key, EXTERNAL_CASES, other_key),
         addresses=DataCipher(key, ADDRESSES, other_key),
         steps=DataCipher(key, STEPS, other_key),
         form_versions=DataCipher(key, FORM_VERSIONS, other_key),
