@@ -8,7 +8,6 @@ from typing import Final
 DECISIONS: Final = ("approved", "refused")
 
 MAX_STEPS: Final = 50
-MAX_URL_LENGTH: Final = 2_000
 MAX_VERSION: Final = 2**53 - 1
 """The largest integer that every JSON library reads exactly. So a site can use a timestamp as the version."""
 

@@ -1,4 +1,5 @@
-"""Deletes what `cases` keeps only for the use of somebody who has closed their account. Their cases stay."""
+"""Deletes what `cases` keeps only for the use of somebody who has closed their account. Their cases stay,
+except those that other sites have reported."""
 
 from __future__ import annotations
 
@@ -6,6 +7,7 @@ from chassis.db.database import Session
 from chassis.util import clock
 from services.cases.casework.reminders import store as reminders
 from services.cases.casework.result_entries import store as result_entries
+from services.cases.core.external_cases import store as external_cases
 from services.cases.core.offers import store as offers
 from services.cases.documents.attachments import unsent_files
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
@@ -25,4 +27,5 @@ def erase_account(session: Session, account: str) -> None:
     result_entries.delete_of_ended(session, account)
     offers.move(session, account, None)
     records.erase_account(session, account, clock.now())
+    external_cases.erase_account(session, account)
     my_cases.forget(session, account)

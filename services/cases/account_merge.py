@@ -20,6 +20,7 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import AccountsJoined, ApplicantJoined
 from services.cases.casework.reminders import store as reminders
 from services.cases.core import account_merge as core
+from services.cases.core.external_cases import store as external_cases
 from services.cases.core.offers import store as offers
 from services.cases.documents import account_merge as documents
 from services.cases.documents.records import retention as records
@@ -75,7 +76,7 @@ def _merge(session: Session, previous: str, account: str) -> list[tuple[str, str
     reminders.merge_accounts(session, previous, account)
     for draft, expires_at in drafts.items():
         schedule_expiry_after_merge(session, draft, account, expires_at)
-    return moved.cases
+    return [*moved.cases, *external_cases.merge_accounts(session, previous, account)]
 
 
 def _emit_events(session: Session, previous: str, account: str, cases: Iterable[tuple[str, str]]) -> None:

@@ -21,6 +21,8 @@ from services.cases.casework.offer_views import describe_offer
 from services.cases.casework.reminders import store as reminders
 from services.cases.casework.step_records.queries import records_for
 from services.cases.core import contact_details, store
+from services.cases.core.external_cases import store as external_cases
+from services.cases.core.external_cases.views import describe_case
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.views import describe_record
 from services.cases.core.form_versions import queries as form_versions
@@ -117,6 +119,14 @@ def get_own_offers(tx: Transaction) -> list[OfferView] | None:
 def list_own_proofs(tx: Transaction, cursor: str | None) -> dict[str, Any] | None:
     _require_themselves(tx.actor)
     return records.export_proofs(tx, cursor)
+
+
+def list_own_external_cases(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+    """List the cases that other sites have reported for the caller, the newest first."""
+    _require_themselves(tx.actor)
+    size = require_limit(limit)
+    cases = external_cases.list_own(tx, decode(cursor, is_case_number), size + 1)
+    return page(cases, size, key=lambda case: case.number, view=lambda case: describe_case(tx, case))
 
 
 def _require_themselves(actor: Actor) -> None:

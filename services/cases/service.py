@@ -49,6 +49,7 @@ class CasesService(
     name = "cases"
 
     list_own_cases = rpc_in_transaction(personal_data_export.list_own_cases)
+    list_own_external_cases = rpc_in_transaction(personal_data_export.list_own_external_cases)
     list_own_drafts = rpc_in_transaction(personal_data_export.list_own_drafts)
     get_own_tickets = rpc_in_transaction(personal_data_export.get_own_tickets)
     list_own_waiting = rpc_in_transaction(personal_data_export.list_own_waiting)

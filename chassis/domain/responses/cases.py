@@ -4,8 +4,8 @@ from datetime import date, datetime
 from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 from chassis.domain.responses import LanguageText
-from chassis.domain.responses.external_cases import FirstExternalCases
 from chassis.domain.responses.bookings import OwnBooking
+from chassis.domain.responses.external_cases import FirstExternalCases
 from chassis.domain.responses.for_whom import ForWhomView
 from chassis.domain.responses.offices import CaseOffices, Office
 from chassis.domain.responses.result_paper import ResultPaper

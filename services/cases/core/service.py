@@ -12,6 +12,7 @@ from onehall.contracts.events import CompanyChanged, WardCasesHeld
 from services.cases.catalogue import handovers
 from services.cases.core.base import rpc_in_transaction
 from services.cases.core.duplicate_claims.service import DuplicateClaimEntrypoints
+from services.cases.core.external_cases.service import ExternalCaseEntrypoints
 from services.cases.core.external_references.commands import add_reference
 from services.cases.core.handling import assignable_officers, inherited_work, staff_departure, ward_holds
 from services.cases.core.holdings.service import HoldingEntrypoints
@@ -20,7 +21,7 @@ from services.cases.core.parties import company_copies
 from services.cases.core.signing import waiting_level
 
 
-class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoints):
+class CoreEntrypoints(DuplicateClaimEntrypoints, ExternalCaseEntrypoints, HoldingEntrypoints, KeyEntrypoints):
     save_own_name = rpc_in_transaction(assignable_officers.save_own_name)
     add_reference = rpc_in_transaction(add_reference)
 

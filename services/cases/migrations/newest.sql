@@ -868,6 +868,31 @@ CREATE TABLE evidence_to_recheck (
     sequence integer
 );
 
+CREATE TABLE external_cases (
+    number text NOT NULL,
+    key bytea NOT NULL,
+    client text NOT NULL,
+    applicant text NOT NULL,
+    sub_hash bytea NOT NULL,
+    item text NOT NULL,
+    item_version integer NOT NULL,
+    department text NOT NULL,
+    region text NOT NULL,
+    kind text NOT NULL,
+    version bigint NOT NULL,
+    status text NOT NULL,
+    decision text,
+    steps jsonb NOT NULL,
+    is_notified boolean NOT NULL,
+    is_rated boolean NOT NULL,
+    submitted_at timestamp with time zone NOT NULL,
+    changed_at timestamp with time zone NOT NULL,
+    closed_at timestamp with time zone,
+    has_rectification boolean NOT NULL,
+    sequence integer NOT NULL,
+    content bytea NOT NULL
+);
+
 CREATE TABLE fairness_counted (
     id boolean DEFAULT true NOT NULL,
     "position" bigint NOT NULL,
@@ -1472,6 +1497,11 @@ CREATE TABLE registry_questions (
     CONSTRAINT registry_questions_check CHECK ((((outcome IS NULL) = (finished_at IS NULL)) AND ((outcome IS NULL) = (keys IS NOT NULL))))
 );
 
+CREATE TABLE removed_external_cases (
+    key bytea NOT NULL,
+    number text
+);
+
 CREATE TABLE replays (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     queue text NOT NULL,
@@ -1860,7 +1890,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0188');
+INSERT INTO alembic_version VALUES ('0189');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2091,6 +2121,12 @@ ALTER TABLE ONLY evidence
 ALTER TABLE ONLY evidence_to_recheck
     ADD CONSTRAINT evidence_to_recheck_pkey PRIMARY KEY (number);
 
+ALTER TABLE ONLY external_cases
+    ADD CONSTRAINT external_cases_key_key UNIQUE (key);
+
+ALTER TABLE ONLY external_cases
+    ADD CONSTRAINT external_cases_pkey PRIMARY KEY (number);
+
 ALTER TABLE ONLY fairness_counted
     ADD CONSTRAINT fairness_counted_pkey PRIMARY KEY (id);
 
@@ -2276,6 +2312,12 @@ ALTER TABLE ONLY registries
 
 ALTER TABLE ONLY registry_questions
     ADD CONSTRAINT registry_questions_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY removed_external_cases
+    ADD CONSTRAINT removed_external_cases_number_key UNIQUE (number);
+
+ALTER TABLE ONLY removed_external_cases
+    ADD CONSTRAINT removed_external_cases_pkey PRIMARY KEY (key);
 
 ALTER TABLE ONLY replays
     ADD CONSTRAINT replays_pkey PRIMARY KEY (id);
@@ -2530,6 +2572,8 @@ CREATE INDEX evidence_to_recheck_waiting ON evidence_to_recheck USING btree (num
 CREATE INDEX evidence_unseen ON evidence USING btree (applicant) WHERE (status = 'provided'::text);
 
 CREATE INDEX evidence_waiting ON evidence USING btree (source_kind, source, due_at, id) WHERE (status = ANY (ARRAY['asked'::text, 'overdue'::text]));
+
+CREATE INDEX external_cases_of_applicant ON external_cases USING btree (applicant, changed_at, number);
 
 CREATE INDEX finding_figures_by_month ON finding_figures USING btree (month);
 

@@ -20,6 +20,7 @@ from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.draft_access import quota_factor_of
+from services.cases.core.external_cases.views import describe_first
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, promise_view
@@ -121,6 +122,8 @@ def list_by_state(
         "under_way": _page(tx, found["under_way"], max_under_way, found["records"]),
         "done": done,
     }
+    if found["external"]:
+        by_state["external"] = describe_first(tx, found["external"], MAX_DONE)
     if len(found["ready"]) > max_ready:
         by_state["has_more_ready"] = True
     if companies:

@@ -17,6 +17,7 @@ from chassis.db.prepared_statements import Prepared
 from services.cases.core.authorization_sql import SCOPES, Scope, in_scope, in_scopes, scopes_values
 from services.cases.core.beneficiary_name import name_source, read_name
 from services.cases.core.case_columns import FIELDS, select_case
+from services.cases.core.external_cases.store import select_listed
 from services.cases.core.offers.store import RUNNING_LIST, select_waiting
 from services.cases.core.transaction import Transaction
 from services.cases.documents.requirements.store import select_records
@@ -150,7 +151,14 @@ _OVERVIEW: Final = _combine(
     running=RUNNING_LIST,
     booked=_BOOKED,
 )
-_BY_STATE: Final = _combine("by_state", **_WAITING, under_way=_UNDER_WAY, records=_DOCUMENT_RECORDS, done=_DONE)
+_BY_STATE: Final = _combine(
+    "by_state",
+    **_WAITING,
+    under_way=_UNDER_WAY,
+    records=_DOCUMENT_RECORDS,
+    done=_DONE,
+    external=select_listed(":max_done"),
+)
 
 _HAS_UNSEEN: Final = (
     "c.number = ANY (ARRAY(SELECT number FROM evidence WHERE applicant = ANY (:companies) AND status = 'provided'))"
