@@ -43,7 +43,7 @@ class ExternalReceipt(TypedDict):
 
 
 class ReportingSite(TypedDict):
-    """The site that has reported a case, as its service names it."""
+    """The site that has reported a case, as its service named it then."""
 
     name: dict[str, str]
     host: str

@@ -25,13 +25,14 @@ async def gather(calls: Calls) -> dict[str, Any]:
     API returns the rest, or null if there is no more. `messages` are those of the inbox, and `written_messages` those
     to departments. `proofs` has `next`, too, and is null for somebody who may not read records.
 
-    Each page of the list of cases takes two RPCs. That makes 149 RPCs for the largest file, and 16 for nearly
-    everybody.
+    `external_cases` are those that other sites have reported. Each page of a list of cases takes two RPCs. That makes
+    189 RPCs for the largest file, and 17 for nearly everybody.
     """
     # this RPC comes first: it checks whether the caller may have the data, and adds an entry to the access log
     known: dict[str, Any] = await calls.call(identity.get_personal_data)
     parts: dict[str, Awaitable[Any]] = {
         "cases": _pages(lambda cursor: _cases(calls, cursor)),
+        "external_cases": _pages(lambda cursor: _external_cases(calls, cursor)),
         "waiting_parts": calls.call(cases.list_own_waiting),
         "written_messages": _pages(lambda cursor: calls.call(rating.list_written, cursor, PAGE_SIZE)),
         "declined_offers": calls.call(cases.list_declined_offers),
@@ -65,8 +66,15 @@ async def load_part(calls: Calls, part: Part, cursor: str | None) -> dict[str, A
 
 
 async def _cases(calls: Calls, cursor: str | None) -> dict[str, Any]:
-    """Return one page of the person's list of cases. Each case has its rating."""
-    found: dict[str, Any] = await calls.call(cases.list_own_cases, cursor, PAGE_SIZE)
+    return await _add_ratings(calls, await calls.call(cases.list_own_cases, cursor, PAGE_SIZE))
+
+
+async def _external_cases(calls: Calls, cursor: str | None) -> dict[str, Any]:
+    return await _add_ratings(calls, await calls.call(cases.list_own_external_cases, cursor, PAGE_SIZE))
+
+
+async def _add_ratings(calls: Calls, found: dict[str, Any]) -> dict[str, Any]:
+    """Return a page of the person's cases in which each case has its rating."""
     numbers = [case["number"] for case in found["items"]]
     ratings = await calls.call(rating.list_own_ratings, numbers) if numbers else {}
     return found | {"items": [case | {"rating": ratings.get(case["number"])} for case in found["items"]]}

@@ -875,7 +875,7 @@ CREATE TABLE external_cases (
     applicant text NOT NULL,
     sub_hash bytea NOT NULL,
     item text NOT NULL,
-    item_version integer NOT NULL,
+    site jsonb NOT NULL,
     department text NOT NULL,
     region text NOT NULL,
     kind text NOT NULL,
@@ -889,6 +889,7 @@ CREATE TABLE external_cases (
     changed_at timestamp with time zone NOT NULL,
     closed_at timestamp with time zone,
     has_rectification boolean NOT NULL,
+    reviewer text,
     sequence integer NOT NULL,
     content bytea NOT NULL
 );

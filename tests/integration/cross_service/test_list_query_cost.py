@@ -577,6 +577,7 @@ OF_AREAS = {
     *("list_clients", "list_event_clients"),
     *("list_record_types", "list_record_registers", "list_proofs", "list_own_proofs"),
     "list_own_objections",
+    *("list_external_cases", "list_own_external_cases"),
     *("list_granted_services", "list_granted_cases", "list_granted_rows", "list_guardianships"),
 }
 """The lists that are tested together with the rest of their area."""

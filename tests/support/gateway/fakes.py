@@ -362,6 +362,7 @@ DEFAULTS: dict[str, Any] = {
     "cases.get_own_offers": [],
     "cases.list_own_objections": [],
     "cases.list_own_proofs": None,
+    "cases.list_own_external_cases": {"items": [], "next": None},
     "cases.get_own_reminders": [],
     "cases.list_own_evidence": {"items": [], "next": None},
     "cases.list_certificates": {"items": [], "next": None},

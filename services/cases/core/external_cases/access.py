@@ -13,7 +13,7 @@ from services.cases.catalogue.service_item import ServiceItem
 from services.cases.core.external_cases.domain import ExternalCase
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles
-from services.cases.rules.workflow.states import OFFICER
+from services.cases.rules.workflow.states import OFFICER, SUPERVISOR
 
 
 def require_site(actor: Actor) -> None:
@@ -29,9 +29,8 @@ def find_own_site(actor: Actor, item: ServiceItem) -> ExternalSite | None:
     return site
 
 
-def can_read(tx: Transaction, case: ExternalCase) -> bool:
+def can_read(actor: Actor, case: ExternalCase) -> bool:
     """A clerk reads the case only while acting for the person. Officers have no work on it before a rectification."""
-    actor = tx.actor
     if roles.is_api_client(actor):
         return False
     related = relation(actor, case.target)
@@ -41,7 +40,9 @@ def can_read(tx: Transaction, case: ExternalCase) -> bool:
         return False
     if actor.is_for_another or not actor.has_role(OFFICER):
         return False
-    return regions.is_competent(actor, case.department, case.region, case.item)
+    if regions.is_competent(actor, case.department, case.region, case.item):
+        return True
+    return actor.has_role(SUPERVISOR) and regions.is_competent(actor, case.reviewer, case.region)
 
 
 def can_remove(actor: Actor, case: ExternalCase) -> bool:

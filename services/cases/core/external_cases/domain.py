@@ -7,6 +7,7 @@ import json
 from dataclasses import dataclass
 from datetime import datetime
 
+from chassis.domain.external_sites import ExternalSite
 from onehall.contracts.authorization import Target
 
 
@@ -45,14 +46,18 @@ class Progress:
 @dataclass(frozen=True, slots=True)
 class ExternalCase:
     """`sub_hash` identifies the subject of the first report, which stays valid for the case after a withdrawn consent
-    or a merge. `sequence` is that of the last event. `content` is None if it cannot be decrypted."""
+    or a merge. `sequence` is that of the last event. `content` is None if it cannot be decrypted.
+
+    `site` is a copy from the item, which may name another site later. `reviewer` is the department that was last asked
+    to review the rectification.
+    """
 
     number: str
     client: str
     applicant: str
     sub_hash: bytes
     item: str
-    item_version: int
+    site: ExternalSite
     department: str
     region: str
     kind: str
@@ -60,6 +65,7 @@ class ExternalCase:
     content: Content | None
     closed_at: datetime | None = None
     has_rectification: bool = False
+    reviewer: str | None = None
     sequence: int = 0
 
     @property

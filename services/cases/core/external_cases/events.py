@@ -10,7 +10,6 @@ from onehall.contracts.events import ExternalCaseChanged, ExternalCaseClosed, Ex
 from onehall.contracts.events.external_cases import ALL_CHANNELS, INBOX_ONLY, INVITATION_WANTED, NO_INVITATION
 from onehall.contracts.external_cases import NEWS_WITHIN
 from services.cases.core.external_cases.domain import ExternalCase, Step
-from services.cases.core.external_cases.views import describe_site
 from services.cases.core.responsibility import find_current
 from services.cases.core.transaction import Transaction
 
@@ -47,7 +46,7 @@ def _emit(tx: Transaction, case: ExternalCase, event_class: type[ExternalCaseEve
         kind=case.kind,
         applicant=case.applicant,
         responsible=find_current(tx.session, case),
-        site=describe_site(tx, case.item, case.item_version)["host"],
+        site=case.site.host,
         **facts,
     )
     outbox.add(tx.session, event, sequence=case.sequence + 1, actor=SYSTEM)

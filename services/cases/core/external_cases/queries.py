@@ -34,7 +34,7 @@ def find_case(tx: Transaction, number: str) -> ExternalCaseView | None:
 def find_visible(tx: Transaction, number: str, what: str) -> ExternalCase | None:
     """Return the case if the actor may read it, and log the access as `what`."""
     case = store.load(tx, number) if is_case_number(number) else None
-    if case is None or not access.can_read(tx, case):
+    if case is None or not access.can_read(tx.actor, case):
         return None
     access.log_access(tx, case, what)
     return case

@@ -24,7 +24,7 @@ def remove_for_site(tx: Transaction, reference: str) -> None:
 
 def remove_for_applicant(tx: Transaction, number: str) -> None:
     case = store.lock(tx, number) if is_case_number(number) else None
-    if case is None or not access.can_read(tx, case):
+    if case is None or not access.can_read(tx.actor, case):
         raise NotFound("case", number)
     if not access.can_remove(tx.actor, case):
         raise NotPermitted("remove_external_case")

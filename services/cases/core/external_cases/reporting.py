@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from chassis.db import rate_limits
+from chassis.domain.external_sites import ExternalSite
 from chassis.domain.responses.external_cases import ExternalReceipt, ExternalReport, ReportOutcome
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import (
@@ -84,7 +85,7 @@ def _create(tx: Transaction, report: _Report) -> ExternalReceipt:
         applicant=report.account,
         sub_hash=report.sub_hash,
         item=item.code,
-        item_version=item.version,
+        site=site,
         department=item.department,
         region=item.region,
         kind=item.kind,
@@ -105,30 +106,24 @@ def _update(tx: Transaction, stored: ExternalCase, report: _Report) -> ExternalR
         if report.progress != stored.progress or stored.content not in (None, report.content):
             raise ReportConflict(stored.progress.version)
         return _describe(stored, "unchanged")
-    item = _choose_item_version(tx, stored, report)
-    case = replace(stored, item_version=item.version, progress=report.progress, content=report.content)
+    site = _choose_site(tx, stored, report)
+    case = replace(stored, site=site, progress=report.progress, content=report.content)
     if not report.progress.has_status_of(stored.progress):
         case = _announce_status(tx, case)
     store.save(tx, report.key, case)
     return _describe(case, "updated")
 
 
-def _choose_item_version(tx: Transaction, stored: ExternalCase, report: _Report) -> ServiceItem:
-    """Return the version of the item that names the site of the reported URL.
-
-    A running case continues under its own version after the service has moved to another site.
-    """
-    sites = []
-    for item in (report.item, tx.item(stored.item, stored.item_version)):
-        site = access.find_own_site(tx.actor, item)
-        if site is None or item.code != stored.item:
-            continue
-        if site.has_origin_of(report.content.url):
-            return item
-        sites.append(site)
-    if not sites:
+def _choose_site(tx: Transaction, stored: ExternalCase, report: _Report) -> ExternalSite:
+    """Return the site to which the reported URL leads. A running case continues at its own site, even after the service
+    has been withdrawn or has moved to another one."""
+    if not tx.actor.works_for(stored.department, stored.region, stored.item):
         raise NotPermitted("report_external_case", OTHER_SITE)
-    raise validation.describe_wrong_url(report.content.url, sites[0])
+    current = access.find_own_site(tx.actor, report.item) or stored.site
+    for site in (current, stored.site):
+        if site.has_origin_of(report.content.url):
+            return site
+    raise validation.describe_wrong_url(report.content.url, current)
 
 
 def _announce_status(tx: Transaction, case: ExternalCase) -> ExternalCase:

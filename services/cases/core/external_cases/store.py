@@ -14,6 +14,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.external_sites import ExternalSite
 from services.cases.core.authorization_sql import Scope, joint_in_scope
 from services.cases.core.external_cases.domain import Content, ExternalCase, Progress, Step
 from services.cases.core.transaction import Transaction
@@ -27,7 +28,7 @@ def select_listed(limit: str, condition: str = "true") -> str:
     """Return the query for a list of `ListedRow`, the last changed first. It needs `Scope.values`."""
     # Like a joint case, an external case is covered by its own item and number only.
     return f"""
-        SELECT number, item, item_version, status, decision,
+        SELECT number, item, site, status, decision,
             to_json(submitted_at) AS submitted_at, to_json(changed_at) AS updated_at
         FROM external_cases WHERE {joint_in_scope("external_cases")} AND {condition}
         ORDER BY changed_at DESC, number DESC LIMIT {limit}
@@ -49,16 +50,16 @@ _NEXT_NUMBER: Final = text("SELECT next_case_number(:day)")
 _SAVE: Final = text(
     """
     INSERT INTO external_cases (
-        number, key, client, applicant, sub_hash, item, item_version, department, region, kind, version, status,
+        number, key, client, applicant, sub_hash, item, site, department, region, kind, version, status,
         decision, steps, is_notified, is_rated, submitted_at, changed_at, closed_at, has_rectification, sequence,
         content
     ) VALUES (
-        :number, :key, :client, :applicant, :sub_hash, :item, :item_version, :department, :region, :kind, :version,
-        :status, :decision, CAST(:steps AS jsonb), :is_notified, :is_rated, :submitted_at, :changed_at, :closed_at,
-        false, :sequence, :content
+        :number, :key, :client, :applicant, :sub_hash, :item, CAST(:site AS jsonb), :department, :region, :kind,
+        :version, :status, :decision, CAST(:steps AS jsonb), :is_notified, :is_rated, :submitted_at, :changed_at,
+        :closed_at, false, :sequence, :content
     )
     ON CONFLICT (number) DO UPDATE SET
-        item_version = excluded.item_version, version = excluded.version, status = excluded.status,
+        site = excluded.site, version = excluded.version, status = excluded.status,
         decision = excluded.decision, steps = excluded.steps, is_notified = excluded.is_notified,
         is_rated = excluded.is_rated, submitted_at = excluded.submitted_at, changed_at = excluded.changed_at,
         closed_at = excluded.closed_at, sequence = excluded.sequence, content = excluded.content
@@ -77,6 +78,7 @@ _IS_EXTERNAL: Final = text(
     " OR EXISTS (SELECT FROM removed_external_cases WHERE number = :number)"
 )
 _MARK_RECTIFIED: Final = text("UPDATE external_cases SET has_rectification = true WHERE number = :number")
+_SAVE_REVIEWER: Final = text("UPDATE external_cases SET reviewer = :reviewer WHERE number = :number")
 _MERGE: Final = text(
     "UPDATE external_cases SET applicant = :account WHERE applicant = :previous RETURNING number, item"
 )
@@ -131,7 +133,7 @@ def save(tx: Transaction, key: bytes, case: ExternalCase) -> None:
         "applicant": case.applicant,
         "sub_hash": case.sub_hash,
         "item": case.item,
-        "item_version": case.item_version,
+        "site": json.dumps(asdict(case.site)),
         "department": case.department,
         "region": case.region,
         "kind": case.kind,
@@ -172,6 +174,10 @@ def mark_rectified(session: Session, number: str) -> None:
     session.execute(_MARK_RECTIFIED, {"number": number})
 
 
+def save_reviewer(session: Session, number: str, reviewer: str) -> None:
+    session.execute(_SAVE_REVIEWER, {"number": number, "reviewer": reviewer})
+
+
 def erase_account(session: Session, account: str) -> None:
     session.execute(_REMOVE_OF_ACCOUNT, {"account": account})
 
@@ -190,7 +196,7 @@ def _read_case(tx: Transaction, row: Any) -> ExternalCase:
         applicant=row.applicant,
         sub_hash=bytes(row.sub_hash),
         item=row.item,
-        item_version=row.item_version,
+        site=ExternalSite(**row.site),
         department=row.department,
         region=row.region,
         kind=row.kind,
@@ -198,5 +204,6 @@ def _read_case(tx: Transaction, row: Any) -> ExternalCase:
         content=Content(**json.loads(content)) if content else None,
         closed_at=row.closed_at,
         has_rectification=row.has_rectification,
+        reviewer=row.reviewer,
         sequence=row.sequence,
     )

@@ -69,6 +69,6 @@ def _read_time(text: str, now: datetime) -> datetime | None:
         at = datetime.fromisoformat(text)
     except ValueError:
         return None
-    if at.tzinfo is None or at.year < FIRST_YEAR or at > now + MAX_AHEAD:
+    if at.tzinfo is None or not datetime(FIRST_YEAR, 1, 1, tzinfo=UTC) <= at <= now + MAX_AHEAD:
         return None
     return at.astimezone(UTC)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
+from chassis.domain.external_sites import ExternalSite
 from chassis.domain.responses.external_cases import (
     ExternalCaseRow,
     ExternalCaseView,
@@ -21,9 +22,7 @@ from services.cases.core.responsibility import find_current
 from services.cases.core.transaction import Transaction
 
 
-def describe_site(tx: Transaction, item: str, item_version: int) -> ReportingSite:
-    site = tx.item(item, item_version).external
-    assert site is not None  # noqa: S101 - a case is stored with a version that names its site
+def _describe_site(site: ExternalSite) -> ReportingSite:
     return ReportingSite(name=site.name, host=site.host, url=site.url, client=site.client or "")
 
 
@@ -32,7 +31,7 @@ def describe_row(tx: Transaction, row: ListedRow) -> ExternalCaseRow:
         number=row["number"],
         item=row["item"],
         item_name=tx.catalogue.name_of(row["item"]),
-        site=describe_site(tx, row["item"], row["item_version"]),
+        site=_describe_site(ExternalSite(**row["site"])),
         status=row["status"],
         decision=row["decision"],
         submitted_at=time_view(datetime.fromisoformat(row["submitted_at"])),
@@ -52,7 +51,7 @@ def describe_case(tx: Transaction, case: ExternalCase) -> ExternalCaseView:
         number=case.number,
         item=case.item,
         item_name=tx.catalogue.name_of(case.item),
-        site=describe_site(tx, case.item, case.item_version),
+        site=_describe_site(case.site),
         status=progress.last.status,
         decision=progress.last.decision,
         submitted_at=steps[0]["at"],

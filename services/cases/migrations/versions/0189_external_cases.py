@@ -16,7 +16,7 @@ def upgrade() -> None:
             applicant text NOT NULL,
             sub_hash bytea NOT NULL,
             item text NOT NULL,
-            item_version integer NOT NULL,
+            site jsonb NOT NULL,
             department text NOT NULL,
             region text NOT NULL,
             kind text NOT NULL,
@@ -30,6 +30,7 @@ def upgrade() -> None:
             changed_at timestamptz NOT NULL,
             closed_at timestamptz,
             has_rectification boolean NOT NULL,
+            reviewer text,
             sequence integer NOT NULL,
             content bytea NOT NULL
         )

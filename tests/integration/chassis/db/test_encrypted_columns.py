@@ -98,6 +98,9 @@ EXEMPT = {
         "passkeys.public_key": "public",
         "ceremonies.challenge": "random, sent to the browser in the clear",
         "recently.key": "SHA-256",
+        "external_cases.key": "SHA-256",
+        "external_cases.sub_hash": "SHA-256",
+        "removed_external_cases.key": "SHA-256",
     },
     "cases": {
         "cases.request_digest": "empty: an upgrade moves it into `case_forms.request`",

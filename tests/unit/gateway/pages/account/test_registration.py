@@ -218,7 +218,8 @@ def test_personal_data_export_is_an_uncached_download() -> None:
         "cases.list_own_drafts": [draft],
         "cases.list_own_proofs": {"items": proofs, "next": None},
         "cases.list_own_cases": {"items": [{"number": "a", **case}, {"number": "b", **case}], "next": None},
-        "rating.list_own_ratings": {"b": rating},
+        "cases.list_own_external_cases": {"items": [{"number": "x", **named}], "next": None},
+        "rating.list_own_ratings": {"b": rating, "x": {"score": 4}},
         "notify.list_inbox": {"items": [{"id": "1"}], "next": "more"},
         "rating.list_written": {"items": [message], "next": None},
         "notify.get_preferences": {"locale": "en"},
@@ -229,6 +230,7 @@ def test_personal_data_export_is_an_uncached_download() -> None:
     data = json.loads(response.text)
     assert data["account"] == {"name": "张三"}
     assert [case["rating"] for case in data["cases"]["items"]] == [None, rating]
+    assert data["external_cases"]["items"] == [{"number": "x", **named, "rating": {"score": 4}}]
     assert len(data["messages"]["items"]) == MAX_PAGES
     assert data["messages"]["next"] == "more", "the file says that there are more messages"
     assert data["drafts"] == [draft]
