@@ -360,10 +360,19 @@ class ItemWithdrawal(BaseModel):
     successor: NamedItem | None = Field(description="the item that people use instead")
 
 
+class ItemSite(BaseModel):
+    url: str = Field(description="the page of the service there")
+    name: LanguageText
+    client: str | None = Field(default=None, description="its OAuth client, if people sign in there with this platform")
+
+
 class Item(BaseModel):
     code: str
     version: int | None = None
     online: bool | None = Field(default=None, description="whether people can apply for it here")
+    external: ItemSite | None = Field(
+        default=None, description="the other site at which people apply. Such an item has `online: false`"
+    )
     withdrawn: ItemWithdrawal | None = Field(
         default=None, description="only of a withdrawn item. It is in no list and cannot be filed, but its cases go on"
     )

@@ -39,7 +39,7 @@ async def describe_service(call: ToolCall, given: DescribeArguments) -> ServiceD
     return ServiceDescription(
         code=item["code"],
         name=call.quote(item["name"]),
-        filing=find_filing(guide.handling, guide.is_online),
+        filing=find_filing(guide.handling, guide.is_online or guide.site is not None),
         notes=[
             *_list_district_notes(call, item, district),
             *_list_filing_notes(guide),
@@ -110,8 +110,10 @@ def _list_district_notes(call: ToolCall, item: dict[str, Any], district: str) ->
 
 
 def _list_filing_notes(guide: ServiceGuide) -> list[str]:
-    keys = []
-    if guide.handling != "counter" and not guide.is_online:
+    notes, keys = [], []
+    if site := guide.site:
+        notes.append(guide.translate("other-site.about", name=guide.translate.pick(site.name), host=site.host))
+    elif guide.handling != "counter" and not guide.is_online:
         keys.append("item.not-online")
     elif guide.handling:
         keys.append(f"item-handling.{guide.handling}")
@@ -119,7 +121,7 @@ def _list_filing_notes(guide: ServiceGuide) -> list[str]:
         keys.append("item.no-agents")
     if guide.item.get("needs_verified_identity"):
         keys.append("verify-first.guide")
-    return [guide.translate(key) for key in keys]
+    return notes + [guide.translate(key) for key in keys]
 
 
 def _list_document_notes(guide: ServiceGuide, needs: Needs, lists: DocumentLists) -> list[str]:

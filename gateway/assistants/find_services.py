@@ -55,7 +55,7 @@ def _describe_card(call: ToolCall, card: dict[str, Any], district: str) -> Found
         summary=call.quote(card.get("summary")),
         department=name_department(card, call.translate),
         region=region,
-        filing=find_filing(card.get("handling"), card.get("online", True)),
+        filing=find_filing(card.get("handling"), card.get("online", True) or "external" in card),
         url=link_service(call, card["code"], district),
     )
 

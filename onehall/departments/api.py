@@ -16,6 +16,14 @@ from onehall.departments.calling import Caller
 LanguageText = dict[str, str]
 
 
+class ItemSite(TypedDict):
+    url: str
+    """the page of the service there"""
+    name: LanguageText
+    client: NotRequired[str | None]
+    """its OAuth client, if people sign in there with this platform"""
+
+
 class NamedItem(TypedDict):
     item: str
     item_name: LanguageText
@@ -380,6 +388,8 @@ class Item(TypedDict):
     version: NotRequired[int | None]
     online: NotRequired[bool | None]
     """whether people can apply for it here"""
+    external: NotRequired[ItemSite | None]
+    """the other site at which people apply. Such an item has `online: false`"""
     withdrawn: NotRequired[ItemWithdrawal | None]
     """only of a withdrawn item. It is in no list and cannot be filed, but its cases go on"""
     service: NotRequired[str | None]

@@ -5,9 +5,12 @@ from typing import Literal, NotRequired, TypedDict
 from chassis.domain.responses.item_editing import Status
 from onehall.contracts import automatic_approval
 
-State = Literal["guide", "no-documents", "missing-limit", "no-source", "open", "long-form", "part", "withdrawn", "new"]
+State = Literal[
+    "guide", "no-documents", "missing-limit", "no-source", "external", "open", "long-form", "part", "withdrawn", "new"
+]
 """A `guide` can be opened, and one with `no-documents` only singly. An `open` item can be closed, unless it is written
-in the `long-form` or is a `part` of an open joint item. A `new` one is only a draft."""
+in the `long-form` or is a `part` of an open joint item. A `new` one is only a draft, and an `external` one is
+handled by another site."""
 
 Doubt = Literal["visit", "counter", "audience", "blank"]
 """What to check before opening: a service needs a visit, is for the counter only, has an unknown audience, or demands a

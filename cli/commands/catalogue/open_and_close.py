@@ -38,6 +38,7 @@ _REASONS: Final = {
     "no-documents": "no materials, so probably nothing to apply for; name its code to open it",
     "missing-limit": "{missing} missing; add it to the list or with --set, and import again",
     "no-source": "no guide; import a list with materials and time limits",
+    "external": "handled by another site; remove the site in the editor or the mapping file to open it here",
     "withdrawn": "withdrawn; `onehall catalogue restore` publishes it again",
     "long-form": "written in the long form; use `onehall catalogue withdraw`",
     "part": "a part of an open joint item; close or withdraw that first",

@@ -96,7 +96,7 @@ async def _booked_services(page: Page) -> list[dict[str, Any]]:
         item = await page.items.get(code)
     except NotFound:
         return []
-    return [{"code": item["code"], "name": item["name"], "online": item.get("online", True)}]
+    return [{key: item[key] for key in ("code", "name", "online", "external") if key in item}]
 
 
 async def _suggested_services(page: Page) -> list[dict[str, Any]]:

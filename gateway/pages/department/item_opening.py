@@ -29,6 +29,7 @@ TABS: Final[dict[str, tuple[State | Status, ...]]] = {
     "draft": ("draft",),
     "guide": ("guide",),
     "open": ("open", "long-form", "part"),
+    "external": ("external",),
     "no-documents": ("no-documents",),
     "incomplete": ("missing-limit", "no-source"),
     "withdrawn": ("withdrawn",),

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
+from chassis.domain.external_sites import ExternalSite
 from chassis.domain.working_days import WORKING
 from gateway.i18n import Catalogue
 from gateway.pages.home.procedure_diagram import acceptance_days, limit_in_words
@@ -52,6 +53,10 @@ class ServiceGuide:
     @property
     def is_online(self) -> bool:
         return bool(self.item.get("online", True))
+
+    @property
+    def site(self) -> ExternalSite | None:
+        return ExternalSite.of(self.item)
 
     @property
     def department(self) -> str:
@@ -141,6 +146,9 @@ class ServiceGuide:
                 lists.unprovided.append(document)
             elif document.get("source", "applicant") == "applicant":
                 lists.brought.append(document)
+            elif self.site:
+                # nobody here knows what the other site fetches
+                lists.unprovided.append(document)
             elif "record" not in document or document["code"] in self.item.get("spared", ()):
                 # a record is promised only if its register serves applications
                 lists.fetched.append(document)
@@ -148,6 +156,8 @@ class ServiceGuide:
 
     def list_document_facts(self, document: Mapping[str, Any]) -> list[str]:
         """Return the ways in which an applicant is spared bringing this document."""
+        if self.site:
+            return []
         if document.get("filled_online") and self.is_online:
             if self.handling == "counter":
                 return [self.translate("online-form.guide-counter")]

@@ -6,6 +6,7 @@ from typing import Any
 
 from starlette.responses import Response
 
+from chassis.domain.external_sites import ExternalSite
 from chassis.domain.responses.records import RecordTile
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.http.lazy_routes import Router
@@ -29,8 +30,10 @@ async def render_item(page: Page, item: dict[str, Any]) -> Response:
     if item.get("withdrawn"):
         return page.render("shared/errors/item_withdrawn.html", item=item, draft=None, is_error=False)
     page.reword(find_item_wording(item))
-    # the standard steps of a generated item describe filing here, and not the department's own counter
-    procedure = None if item.get("generated") and not item["online"] else draw(item, page.translate)
+    site = ExternalSite.of(item)
+    # the standard steps describe filing here, and not the department's own counter or site
+    is_handled_elsewhere = site is not None or (item.get("generated") and not item["online"])
+    procedure = None if is_handled_elsewhere else draw(item, page.translate)
     situation = ChosenSituation.of(item, page.request.query_params)
     url = f"{page.state.settings.base_url}/items/{item['code']}{situation.query}"
     return page.render(
@@ -42,6 +45,9 @@ async def render_item(page: Page, item: dict[str, Any]) -> Response:
         procedure=procedure,
         paragraphs=paragraphs,
         qr=inline_svg(url) if page.channel is KIOSK_CHANNEL else "",
+        site=site,
+        site_link=site.build_link(page.state.settings.base_url) if site else "",
+        site_qr=inline_svg(url) if site and not page.channel.is_own_device else "",
     )
 
 

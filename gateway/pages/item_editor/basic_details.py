@@ -38,6 +38,7 @@ def cards(e: Editing) -> list[Card]:
             hint=t("item-card.conditions-hint"),
         ),
         Card("where", t("item-card.where"), fields=list(_where(e)), hint=t("item-card.where-hint")),
+        *_other_site(e),
         _districts(e),
         _frequent_questions(e),
     ]
@@ -117,6 +118,13 @@ def _where(e: Editing) -> Iterator[Field]:
     if "cross_region" in e.source:
         yield field(e, "cross_region.text", is_rare=True)
     yield from (field(e, f"guide.{key}") for key in _CONTACTS)
+
+
+def _other_site(e: Editing) -> Iterator[Card]:
+    if "parts" in e.source:
+        return
+    fields = [field(e, "external.name"), field(e, "external.url", "plain"), field(e, "external.client", "plain")]
+    yield Card("external", e.t("item-card.external"), ("external",), fields, hint=e.t("item-card.external-hint"))
 
 
 def _condition(e: Editing, index: int, written: dict[str, Any]) -> Card:

@@ -35,7 +35,17 @@ _OF_CONDITION: Final = (
 """The keys that an outline leaves out, because they are derived or it words them otherwise."""
 _MINOR: Final = ("pattern", "minLength", "maxLength", "readOnly", "section", "x-document", "electronic", "next")
 """These keys are named when they change, but would bury the rest of a new entry."""
-_SUMMARY: Final = ("name", "kind", "fee", "promised_days", "statutory_days", "audience", "region", "automatic")
+_SUMMARY: Final = (
+    "name",
+    "kind",
+    "fee",
+    "promised_days",
+    "statutory_days",
+    "audience",
+    "region",
+    "automatic",
+    "external",
+)
 """What a reviewer sees first of a new service."""
 _SECTIONS: Final = {"form": "questions", "documents": "documents", "steps": "procedure", "result": "procedure"}
 """The section of a new service's review for a key of the outline. All others are in "service"."""

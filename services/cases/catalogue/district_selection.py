@@ -89,11 +89,15 @@ def choice_view(catalogue: Catalogue, code: str, name_of: RegionName) -> dict[st
         return {}
     names = short_names((each.region for each in found), name_of)
     siblings = [
-        Sibling(code=each.code, region=each.region, region_name=names[each.region], online=each.is_online)
+        Sibling(code=each.code, region=each.region, region_name=names[each.region], online=_takes_applications(each))
         for each in found
         if not each.is_withdrawn
     ]
     return {"siblings": siblings} if siblings else {}
+
+
+def _takes_applications(item: ServiceItem) -> bool:
+    return item.is_online or item.external is not None
 
 
 def local_links(
@@ -107,7 +111,7 @@ def local_links(
         if others:
             local.append({**link, "districts": 1 + len(others)})
         elif channel is None or item.is_filed_at(channel):
-            local.append({**link, "code": item.code, "name": item.name, "online": item.is_online})
+            local.append({**link, "code": item.code, "name": item.name, "online": _takes_applications(item)})
     return local
 
 

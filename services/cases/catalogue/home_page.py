@@ -85,15 +85,17 @@ def offered_at(catalogue: Catalogue, popular: Mapping[str, int], channel: str) -
     """Return `{"popular", "themes", "total"}` for the items that can be filed at a channel, the ones filed most often
     first.
 
-    `themes` are the life events and themes of all these items, each as `{"code", "total"}`.
+    `themes` are the life events and themes of all these items, each as `{"code", "total"}`. They and `total` also
+    count the services of other sites, to which every channel leads.
     """
     offered = catalogue.services_at(channel)
     suggested = _suggested(_filed(catalogue, popular, offered), offered, MAX_OFFERED)
-    counts = Counter(theme for item in offered for theme in item.themes)
+    findable = [*offered, *(item for item in catalogue.services if item.external)]
+    counts = Counter(theme for item in findable for theme in item.themes)
     return {
         "popular": [_view(item) for item in (suggested or offered[:MAX_OFFERED])],
         "themes": [{"code": code, "total": counts[code]} for code in (*LIFE_EVENTS, *THEMES) if code in counts],
-        "total": len(offered),
+        "total": len(findable),
     }
 
 
@@ -134,4 +136,4 @@ def _first(code: str, items: Sequence[ServiceItem], filed: Sequence[ServiceItem]
 
 
 def _view(item: ServiceItem) -> dict[str, Any]:
-    return {"code": item.code, "name": item.name, "online": item.is_remote, "joint": item.is_joint}
+    return {"code": item.code, "name": item.name, "online": item.is_remote_anywhere, "joint": item.is_joint}

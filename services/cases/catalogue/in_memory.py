@@ -88,16 +88,24 @@ class Filter:
     theme: str | None = None
     channel: str | None = None
     """Only items that can be filed at this channel."""
+    counts_other_sites: bool = False
+    """Whether an item of another site counts as online, in every channel. Clients that file need those without."""
 
     def matches(self, item: ServiceItem) -> bool:
         return (
             (not self.department or _is_one(item.department, self.department))
             and (not self.kind or _is_one(item.kind, self.kind))
             and (not self.audience or item.description["audience"] in (self.audience, "any"))
-            and (self.online is None or self.online == (item.is_online if self.channel else item.is_remote))
             and (not self.theme or self.theme in item.themes)
-            and (not self.channel or item.is_filed_at(self.channel))
+            and self._matches_filing(item)
         )
+
+    def _matches_filing(self, item: ServiceItem) -> bool:
+        if self.counts_other_sites and item.external:
+            return self.online is not False
+        if self.channel:
+            return self.online is not False and item.is_filed_at(self.channel)
+        return self.online is None or self.online == item.is_remote
 
 
 def _is_one(value: str, allowed: str | Collection[str]) -> bool:

@@ -28,6 +28,7 @@ class Selection:
     """The found items that match a filter. Without a `folding`, each item is a service and a card of its own.
 
     A service matches if the district's own item does. If the district has none, any of its siblings may match.
+    Cards are for people, so on them a service of another site is online.
     """
 
     def __init__(
@@ -56,8 +57,12 @@ class Selection:
             "department": self._count(replace(filters, department=None), lambda item: (item.department,)),
             "kind": self._count(replace(filters, kind=None), lambda item: (item.kind,)),
             "audience": self._count(replace(filters, audience=None), _audiences_of),
-            "online": self._count(replace(filters, online=None), lambda item: ("yes",) if item.is_remote else ()),
+            "online": self._count(replace(filters, online=None), self._list_online),
         }
+
+    def _list_online(self, item: ServiceItem) -> Iterable[str]:
+        is_online = item.is_remote_anywhere if self._folding else item.is_remote
+        return ("yes",) if is_online else ()
 
     def _count(self, filters: Filter, values_of: Callable[[ServiceItem], Iterable[str]]) -> Counter[str]:
         distinct = ({value for item in each for value in values_of(item)} for each in self._matching(filters))
@@ -66,6 +71,7 @@ class Selection:
     def _matching(self, filters: Filter) -> Sequence[Sequence[ServiceItem]]:
         if filters == Filter():
             return self._services
+        filters = replace(filters, counts_other_sites=self._folding is not None)
         return [items for each in self._services if (items := list(filter(filters.matches, each)))]
 
 

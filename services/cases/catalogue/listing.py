@@ -149,7 +149,7 @@ def _card_view(catalogue: Catalogue, card: Sequence[ServiceItem], district: str,
         view.pop("fee", None)
     if len(card) > 1:
         rows = [
-            {"code": each.code, "name": each.name, "online": each.is_remote} | where(each)
+            {"code": each.code, "name": each.name, "online": each.is_remote_anywhere} | where(each)
             for each in card[:MAX_VARIANTS]
         ]
         view |= {"variants": rows, "total": len(card)}

@@ -138,6 +138,11 @@ class ServiceItem:
         return self.is_online and self.handling != "counter"
 
     @property
+    def is_remote_anywhere(self) -> bool:
+        """Whether people can apply away from a counter, here or on another site."""
+        return self.is_remote or "external" in self.description
+
+    @property
     def allows_agents(self) -> bool:
         return bool(self.description.get("agents", True))
 

@@ -13,6 +13,9 @@ part-circle: ["这些事项互相等待：{path}。请让其中一个先开始",
 part-field-unused: ["没有事项用到{field}，请在“一件事”里删除这个问题", "No part uses {field}. Remove this question from the bundle"]
 missing-limit: [请填写天数，有了时限才能网上办理, Enter the number of days. Nobody can apply online without a time limit]
 over-promised: [承诺时限超过了法定时限，请缩短承诺时限, The promised time limit is longer than the statutory one. Shorten it]
+external-open:
+  - 已开通网办的事项不能转到其他网站。请先让主管在事项列表里关闭它，已有的办件继续办理
+  - An open service cannot lead to another site. Ask a supervisor to close it first, under “Manage services”. Its cases continue
 fee-without-step:
   - 这个事项收费，但没有让申请人缴费的环节。请点“添加缴费环节”；在窗口收费的可以不加
   - The service has a fee, but no step in which the applicant pays. Press “Add the steps for a fee”, unless people pay at the counter

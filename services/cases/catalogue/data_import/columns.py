@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from difflib import get_close_matches
 from functools import cache
@@ -13,6 +13,7 @@ from chassis.formats.spreadsheets.cells import word
 from chassis.formats.spreadsheets.review import Choices
 from chassis.util import yaml_files
 from services.cases.catalogue.data_import.report import Line, Report
+from services.cases.catalogue.data_import.site_mapping import MappedSite, read_sites
 from services.cases.catalogue.text_cleanup import plain_text
 
 IGNORE: Final = "ignore"
@@ -59,7 +60,7 @@ def labels(code_list: str) -> dict[str, str]:
 @dataclass(frozen=True, slots=True)
 class ColumnMapping:
     """`columns` maps headings to our columns, `values` the words in a column to known ones, and `always` has the values
-    of empty cells and missing columns.
+    of empty cells and missing columns. `sites` are the other sites that handle some of the services.
 
     `choices` are the answers on the page, and None for the command, which leaves out hidden and struck rows only with
     `skips_marked`.
@@ -70,6 +71,7 @@ class ColumnMapping:
     always: Mapping[str, str] = field(default_factory=dict)
     choices: Choices | None = None
     skips_marked: bool = False
+    sites: Sequence[MappedSite] = ()
 
     def find_column(self, heading: str) -> tuple[int, str] | None:
         """Return the rank and the column of a heading."""
@@ -98,11 +100,16 @@ def read_mapping(
         parts = yaml_files.read(path, _TextLoader, content) if path else {}
     except ValueError as error:
         report.errors.append((line, str(error)))
+    sites: list[MappedSite] = []
+    if isinstance(parts, dict) and "external" in parts:
+        sites = read_sites(parts.pop("external"), line, report)
     if not isinstance(parts, dict) or not all(
         name in _PARTS and _has_depth(part, 2 if name == "values" else 1) for name, part in parts.items()
     ):
         report.error(
-            line, "its parts are columns (HEADING: COLUMN), values (COLUMN: WORD: MEANING) and always (COLUMN: VALUE)"
+            line,
+            "its parts are columns (HEADING: COLUMN), values (COLUMN: WORD: MEANING), always (COLUMN: VALUE)"
+            " and external (a list of sites)",
         )
     report.require_no_errors()
     columns: dict[str, str] = {}
@@ -125,7 +132,8 @@ def read_mapping(
     given = {column_of(name): value for name, value in parts.get("always", {}).items()}
     given |= {column_of(name, Line("--set", 0)): value for name, value in always.items()}
     report.require_no_errors()
-    return ColumnMapping(columns, values, {name: plain_text(text) for name, text in given.items() if name != IGNORE})
+    defaults = {name: plain_text(text) for name, text in given.items() if name != IGNORE}
+    return ColumnMapping(columns, values, defaults, sites=sites)
 
 
 def label_of(column: str) -> str:

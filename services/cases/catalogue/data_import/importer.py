@@ -30,6 +30,7 @@ from services.cases.catalogue.data_import.moved_services import (
 from services.cases.catalogue.data_import.region_names import RegionNames
 from services.cases.catalogue.data_import.report import Line, Report
 from services.cases.catalogue.data_import.sheet_reader import Content, Row, TableReader
+from services.cases.catalogue.data_import.site_assignment import SiteAssignment
 from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.source.compiler import Description, Source
 
@@ -92,6 +93,8 @@ class ListReader:
             refuse_moves(moves, self._report)
         else:
             apply_moves(moves)
+        sites = SiteAssignment(self._words.mapping.sites, self._report, lambda name: self._department(name)[0])
+        sites.apply(listed)
         lines: dict[str, Line] = {}
         for head, source in listed:
             if (first := lines.setdefault(source["code"], head.line)) != head.line:

@@ -19,6 +19,7 @@ columns:
   version: 事项版本 版本号 task_version
   audience: 服务对象 办理对象 办事对象 申请对象 申报对象 适用对象 面向对象 申请主体 server_type serve_type
   is_online: 是否网办 是否可网办 是否支持网办 是否网上办理 是否支持网上办理 是否可网上办理 能否网办
+  external_url: 在线办理跳转地址 link_addr 在线申报地址
   channels: 办理形式 办理方式 办理渠道 handle_type
   online_depth: 网办深度 网上办理深度 网办等级 online_handle_depth
   visits: 到办事现场次数 到现场次数 到窗口次数 跑动次数 跑腿次数 现场办理次数 最多跑动次数 limit_scene_num

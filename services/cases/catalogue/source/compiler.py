@@ -68,7 +68,7 @@ def states_documents(item: Source) -> bool:
 
 
 def begins_open(source: Source) -> bool:
-    return bool(source.get("online", "generated" not in source and "external" not in source))
+    return "external" not in source and bool(source.get("online", "generated" not in source))
 
 
 def split_by_region(source: Source) -> dict[str, Source]:

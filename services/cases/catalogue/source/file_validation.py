@@ -36,6 +36,7 @@ from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.step_compiler import FIRST_OWN, is_plain
 from services.cases.catalogue.validation import (
     automatic_rules,
+    external_site_rules,
     formula_checks,
     item_rules,
     payment_warnings,
@@ -213,6 +214,7 @@ def _check_file(report: Report, file: ItemFile) -> None:
         return
     description = file.items[code] = file.content | {"code": code}
     report.errors += _errors_of_description(description)
+    report.errors += external_site_rules.list_open_errors(description)
     report.warnings += _as_errors(code, find_ineffective(description, item_rules.item_schema()["$defs"]))
     _add_description(report, description)
 

@@ -33,7 +33,7 @@ from services.cases.catalogue.source.file_reader import ItemFile
 from services.cases.catalogue.source.paper_form_compiler import merge_forms
 from services.cases.catalogue.source.result_links import with_family
 from services.cases.catalogue.store import NewVersion, PublishedVersion
-from services.cases.catalogue.validation import formula_checks, item_rules, rules
+from services.cases.catalogue.validation import external_site_rules, formula_checks, item_rules, rules
 from services.cases.catalogue.validation.error_messages import item_error
 
 EDITED: Final = "edited"
@@ -41,6 +41,8 @@ WITHDRAWN: Final = "withdrawn"
 UNKNOWN: Final = "unknown"
 NO_SOURCE: Final = "no-source"
 MISSING_LIMIT: Final = "missing-limit"
+EXTERNAL: Final = "external"
+STILL_OPEN: Final = "still-open"
 """The reasons for which an item is skipped."""
 
 MAX_BULLETINS: Final = 20
@@ -102,6 +104,7 @@ class Plan:
                 outcome = self.outcomes[code] = self.decide(code, self.current.get(code), sources.get(code), self.links)
                 if isinstance(outcome, NewVersion):
                     errors += item_rules.errors_of(item_rules.as_if_open(outcome.description), valid_parts)
+                    errors += external_site_rules.list_open_errors(outcome.description)
             except BrokenCatalogue as broken:
                 errors += broken.errors
             if progress:
@@ -123,11 +126,13 @@ def plan_import(
         source, online = by_code[code], before is not None and before.is_online
         last_offered = restorable.get(code) if restorable else None
         if before and last_offered and before.version == last_offered["version"] + 1:
-            online = last_offered["online"]
+            online = last_offered["online"] and "external" not in source
         elif before and before.origin != IMPORT:
             return WITHDRAWN if before.is_withdrawn else EDITED
         elif _is_same(source, stored):
             return None
+        if online and "external" in source:
+            return STILL_OPEN
         if before and before.has_form and missing_to_open(source):
             return MISSING_LIMIT
         return _next_version(source, code, before, IMPORT, links, online=online)
@@ -145,6 +150,8 @@ def plan_opening(database: Database, codes: Iterable[str], *, online: bool, prog
             return None
         if stored is None:
             return NO_SOURCE
+        if online and "external" in split_by_region(stored)[code]:
+            return EXTERNAL
         if online and missing_to_open(split_by_region(stored)[code]):
             return MISSING_LIMIT
         return _next_version(stored, code, before, before.origin, links, online=online)
@@ -223,6 +230,9 @@ def _outcome_of_source(
         # a corrected text must not undo what a supervisor has opened or closed
         if stored and all(own.get(key) == split_by_region(stored)[code].get(key) for key in ("online", "generated")):
             online = before.is_online
+        # naming a site must not close a service, which is the decision of a supervisor
+        if before.is_online and "external" in own and own.get("online") is not False:
+            raise BrokenCatalogue([item_error(code, "$.external", "external-open")])
         if (online or before.has_form) and (missing := missing_to_open(own)):
             raise BrokenCatalogue([item_error(code, f"$.{key}", "missing", name=key) for key in missing])
     version = _next_version(source, code, before, FILE, links, online=online)

@@ -13,6 +13,41 @@ ARROW: Final = " → "
 _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     "untranslated": ("没有{languages}的文字", "沒有{languages}的文字", "not translated into {languages}"),
     "twice": ("{code} 出现多次", "{code} 出現多次", "{code} is listed more than once"),
+    "external-https": (
+        "网址须以 https:// 开头",
+        "網址須以 https:// 開頭",
+        "the URL must begin with https://",
+    ),
+    "external-length": (
+        "网址超过 {limit} 个字符，请改用较短的网址",
+        "網址超過 {limit} 個字元，請改用較短的網址",
+        "the URL has more than {limit} characters; use a shorter one",
+    ),
+    "external-characters": (
+        "网址不能含空格、换行或反斜杠，请从浏览器的地址栏复制",
+        "網址不能含空格、換行或反斜線，請從瀏覽器的網址列複製",
+        "the URL cannot have spaces, line breaks or backslashes; copy it from the browser's address bar",
+    ),
+    "external-host": (
+        "网址须有由英文字母、数字、点和连字符组成的域名，且不能带用户名，例如 https://etax.example.cn/",
+        "網址須有由英文字母、數字、點和連字號組成的域名，且不能帶用戶名，例如 https://etax.example.cn/",
+        "the URL needs a host of ASCII letters, digits, dots and hyphens, and no user name: https://etax.example.cn/",
+    ),
+    "external-counter": (
+        "只能在窗口办理的事项不能转到其他网站，请修改其中一项",
+        "只能在窗口辦理的事項不能轉到其他網站，請修改其中一項",
+        "a service that is for the counter only cannot lead to another site; change one of the two",
+    ),
+    "external-bundle": (
+        "一件事不能转到其他网站，请删除这个网站",
+        "一件事不能轉到其他網站，請刪除這個網站",
+        "a bundle cannot lead to another site; remove the site",
+    ),
+    "external-open": (
+        "已开通网办的事项不能转到其他网站，请先关闭；已有的办件继续办理",
+        "已開通網辦的事項不能轉到其他網站，請先關閉；已有的辦件繼續辦理",
+        "an open service cannot lead to another site; close it first. Its cases continue",
+    ),
     "extension-incomplete": (
         "最长延期天数和延期依据须同时填写",
         "最長延期天數和延期依據須同時填寫",

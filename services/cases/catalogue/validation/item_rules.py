@@ -28,6 +28,7 @@ from services.cases.catalogue.result_fields import (
     schema_of_granted,
 )
 from services.cases.catalogue.validation import (
+    external_site_rules,
     fetched_documents,
     question_rules,
     record_documents,
@@ -123,6 +124,7 @@ def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, Localized
     if "steps" in description:
         yield from list(steps.errors_of(description["steps"])) or steps.errors_of_rules(description)
     yield from _errors_of_documents(description)
+    yield from external_site_rules.find_errors(description)
     yield from question_rules.errors_of_references(description)
     if description.get("promised_days", 0) > description.get("statutory_days", 3660):
         yield "$.promised_days", localize("over-promised")

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from chassis.db.database import Database
+from chassis.domain.external_sites import ExternalSite
 from onehall.contracts.city import Directory
 from onehall.contracts.fuzzy_lookup import Spellings
 from services.cases.catalogue.additions.model import Additions
@@ -44,22 +45,31 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
         )
     if report.is_partial:
         report.warn_of_directory("hidden rows were left out, so no service counts as missing from the list")
-    skipped = checked.plan.skipped
-    for code, reason in skipped.items():
+    _report_skipped(checked, is_preview=is_preview)
+    before = {item.code: item.description for item in checked.catalogue.all()}
+    for source in read.sources:
+        if source["code"] not in checked.plan.skipped:
+            _warn_of_gaps(report, read.lines[source["code"]], source, before.get(source["code"], {}))
+            if additions := checked.plan.links.additions.get(source["code"]):
+                _warn_of_additions(report, read.lines[source["code"]], source, additions)
+
+
+def _report_skipped(checked: CheckedList, *, is_preview: bool) -> None:
+    read = checked.read
+    report = read.report
+    for code, reason in checked.plan.skipped.items():
         if reason == publishing.MISSING_LIMIT:
             report.skip(
                 read.lines[code],
                 "it was opened, and this list lacks its time limits; supply them with {defaults}",
                 defaults=report.name_defaults(),
             )
+        elif reason == publishing.STILL_OPEN:
+            report.skip(
+                read.lines[code], "it is open here, so it cannot lead to another site; close it, and import again"
+            )
         elif is_preview:
             report.skip(read.lines[code], "{code} was edited or withdrawn here, and stays as it is", code=code)
-    before = {item.code: item.description for item in checked.catalogue.all()}
-    for source in read.sources:
-        if source["code"] not in skipped:
-            _warn_of_gaps(report, read.lines[source["code"]], source, before.get(source["code"], {}))
-            if additions := checked.plan.links.additions.get(source["code"]):
-                _warn_of_additions(report, read.lines[source["code"]], source, additions)
 
 
 def _warn_of_new_list(report: Report, own: NamedList, codes: Iterable[str]) -> None:
@@ -113,6 +123,15 @@ def _warn_of_additions(report: Report, line: Line, source: Source, additions: Ad
 
 
 def _warn_of_gaps(report: Report, line: Line, source: Source, before: Description) -> None:
+    if "external" in source:
+        return
+    if site := ExternalSite.of(before):
+        report.warn(
+            line,
+            "it will no longer lead to {name}; to keep that, name the site under external in {mapping}",
+            name=site.name["zh-Hans"],
+            mapping=report.name_mapping(),
+        )
     if states_documents(source):
         for key in missing_to_open(source):
             report.warn(

@@ -65,6 +65,8 @@ def list_states(session: Session, catalogue: Catalogue, items: Sequence[ServiceI
     def state_of(item: ServiceItem, missing: list[str]) -> State:
         if item.is_withdrawn:
             return "withdrawn"
+        if item.external and item.code not in online:
+            return "external"
         if item.code not in sources:
             return "long-form" if item.code in online else "no-source"
         if item.code in online:
@@ -85,7 +87,7 @@ def list_states(session: Session, catalogue: Catalogue, items: Sequence[ServiceI
             "missing": missing,
             "documents": len(documents),
             "has_forms": any(each.get("is_form") for each in documents),
-            "doubts": _list_doubts(catalogue, item, replaced.get(item.code, [])),
+            "doubts": [] if item.external else _list_doubts(catalogue, item, replaced.get(item.code, [])),
         }
 
     return [row_of(item) for item in sliced(items)]
@@ -197,7 +199,7 @@ def _mark_office_gaps(tx: Transaction, rows: Sequence[DepartmentItem]) -> list[I
     """Return the incomplete offices, also those of services that were opened without this check, as by a command."""
     offices: dict[OfficeGap, IncompleteOffice] = {}
     for row in rows:
-        if row["state"] == "withdrawn" or row["code"] not in tx.catalogue:
+        if row["state"] in ("withdrawn", "external") or row["code"] not in tx.catalogue:
             continue
         gap = find_gap(tx.places, tx.catalogue.get(row["code"]))
         if gap is None:

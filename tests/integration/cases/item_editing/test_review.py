@@ -459,3 +459,21 @@ def test_a_scheduled_change_that_is_older_than_the_signing_rule_frees_no_service
     parks.wait(2)
     assert "effect" not in parks.item()["result"]
     assert parks.notified("failed") == {"eve", "otto"}
+
+
+def test_a_service_leads_to_another_site_only_after_closing_and_its_cases_continue(parks):
+    number = parks.file()
+    parks.edit(external={"name": "犬管平台", "url": "https://dogs.example/"})
+    assert parks.act("eve", "submit") != "submitted"
+    assert "请先让主管在事项列表里关闭它" in parks.page("eve")
+    assert parks.item()["online"]
+
+    parks.call("sue", "set_items_online", False, parks.code)
+    assert parks.act("eve", "submit") == "submitted"
+    assert "https://dogs.example/" in parks.page("otto")
+    parks.act("otto", "approve", "")
+    assert (parks.item()["online"], parks.item()["external"]["url"]) == (False, "https://dogs.example/")
+    assert parks.call("sue", "set_items_online", True, parks.code)["codes"] == []
+    with pytest.raises(ItemNotOnline):
+        parks.file()
+    assert parks.call("ann", "get_case", number)["status"] == "submitted"

@@ -217,3 +217,13 @@ def test_a_failed_lookup_is_a_result_without_the_code(error, explained):
     message = refusal(call(FakeRpc({"cases.get_progress": error}), "get_progress", progress_code="abcde-fghjk"))
     assert explained in message
     assert "abcde" not in message
+
+
+def test_a_service_of_another_site_is_online_and_names_that_site():
+    item = ITEM | {"online": False, "external": {"url": "https://tax.example/proof", "name": {"en": "E-tax"}}}
+    described = describe(item)
+    assert described["filing"] == "online"
+    assert "You apply for this service on another site: E-tax (tax.example)." in described["notes"]
+    assert translate("item.not-online") not in described["notes"]
+    found = call(FakeRpc({"cases.list_items": NOTHING | {"items": [item], "total": 1}}), "find_services", words="tax")
+    assert found["structuredContent"]["services"][0]["filing"] == "online"

@@ -112,3 +112,23 @@ def test_a_step_gets_its_conditions_and_a_fee_its_steps() -> None:
     drafts.open("procedure", "step-0").send({"step-0.not_passed.if.passed": []})
     assert "not_passed" not in compile_source(drafts.source, online=True)[0]["steps"][3]
     assert drafts.errors == []
+
+
+def test_another_site_is_named_corrected_and_removed() -> None:
+    drafts = Drafts()
+    page = drafts.open("service").send({"external.name": "电子税务局", "external.url": "http://tax.example/"})
+    assert [keys for keys, _ in drafts.errors] == [["external", "url"]]
+    assert "网址须以 https:// 开头" in page.html
+    site = {"name": "电子税务局", "url": "https://tax.example/", "client": "etax"}
+    page = page.send({"external.url": site["url"], "external.client": "etax"})
+    assert (drafts.source["external"], drafts.errors) == (site, [])
+    page = page.send({"where.handling": "counter"})
+    assert [keys for keys, _ in drafts.errors] == [["handling"]]
+    page.send({"where.handling": "", "external.name": "", "external.url": "", "external.client": ""})
+    assert drafts.source == drafts.history[0]
+
+
+def test_a_site_without_a_link_asks_for_it() -> None:
+    drafts = Drafts()
+    drafts.open("service").send({"external.name": "电子税务局"})
+    assert [keys for keys, _ in drafts.errors] == [["external", "url"]]
