@@ -68,6 +68,7 @@ from services.identity.people.staff import role_sync
 from services.identity.people.staff.role_mapping_rules import Rules
 from services.identity.people.staff.tables import office_posts
 from services.rating.encrypted_columns import OF_RATING_KEY
+from tests.support.cases.external_cases import SiteDriver
 from tests.support.cases.records import SOCIAL, RecordDriver
 from tests.support.fakes.push_service import new_browser
 from tests.support.fakes.record_register import SampleRegister
@@ -358,6 +359,7 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(request
         request.addfinalizer(holder.delete_registers)
         holder.connect("social", register.url, SOCIAL)
         holder.prove()
+    SiteDriver(cases_database).given(ciphers=encryption.ciphers_of(COOKIE_KEY)).report()
     assert_key_rotation(cases_database, COVERED["cases"], cipher_for)
 
     # a page that shows one of these values still works without the key, and can say what is lost
