@@ -34,7 +34,7 @@ TABLES: Final[Tables] = {
     **PUBLISHER_TABLES,
     # Ratings
     "ratings": (
-        _record("applicant", "cases.items.rating", rows="score IS NOT NULL"),
+        _record("applicant", "cases.items.rating external_cases.items.rating", rows="score IS NOT NULL"),
         _record("applicant", _DERIVED, rows="score IS NULL"),
     ),
     "encounters": _record("applicant", _DERIVED),

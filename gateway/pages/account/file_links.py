@@ -12,7 +12,7 @@ from typing import Any, Final, Literal
 from chassis.domain.responses.own_downloads import OwnDownloads
 from gateway.i18n import Catalogue
 
-Part = Literal["cases", "drafts", "proofs", "written_messages"]
+Part = Literal["cases", "drafts", "proofs", "written_messages", "external_cases"]
 """The parts of the export that have files."""
 Exported = Mapping[str, Any]
 
@@ -53,12 +53,21 @@ def list_urls(export: Exported, translate: Catalogue, base_url: str) -> list[dic
 
 def _group_case(case: Exported, translate: Catalogue) -> FileGroup:
     path = f"/cases/{case['number']}"
-    links = list(_link_downloads(path, case["downloads"], translate))
+    links = [*_link_downloads(path, case["downloads"], translate), *_link_rating_pictures(case, translate)]
+    return FileGroup(translate.pick(case["item_name"]), case["number"], links)
+
+
+def _group_external_case(case: Exported, translate: Catalogue) -> FileGroup:
+    return FileGroup(translate.pick(case["item_name"]), case["number"], _link_rating_pictures(case, translate))
+
+
+def _link_rating_pictures(case: Exported, translate: Catalogue) -> list[FileLink]:
+    links = []
     if rated := case["rating"]:
         for rating in (rated, *rated.get("encounters", ())):
             if rating.get("pictures"):
                 links += _link_pictures(rating["id"], rating["pictures"], translate, translate("own-files.of-rating"))
-    return FileGroup(translate.pick(case["item_name"]), case["number"], links)
+    return links
 
 
 def _link_downloads(path: str, downloads: OwnDownloads, translate: Catalogue) -> Iterator[FileLink]:
@@ -117,4 +126,5 @@ _GROUPERS: Final[Mapping[Part, Callable[[Exported, Catalogue], FileGroup]]] = {
     "drafts": _group_draft,
     "proofs": _group_proof,
     "written_messages": _group_message,
+    "external_cases": _group_external_case,
 }

@@ -56,6 +56,8 @@ async def load_part(calls: Calls, part: Part, cursor: str | None) -> dict[str, A
     match part:
         case "cases":
             found = await _cases(calls, cursor)
+        case "external_cases":
+            found = await _external_cases(calls, cursor)
         case "drafts":
             found = {"items": await calls.call(cases.list_own_drafts), "next": None}
         case "proofs":

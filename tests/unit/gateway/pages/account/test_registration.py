@@ -209,6 +209,7 @@ def test_personal_data_export_is_an_uncached_download() -> None:
     draft = {"id": "d", "files": files, **named}
     message = {"id": "m", "kind": "question", "history": [{"pictures": ["p-1"]}]}
     rating = {"score": 5, "id": "r", "pictures": ["p-2"], "encounters": [{"id": "e", "pictures": ["p-3"]}]}
+    external_rating = {"score": 4, "id": "x", "pictures": ["p-4"]}
     proof = {"name": {"en": "Pension"}, "number": "1", "code": "c", "issued_on": "2026-01-05"}
     proofs = [proof | {"id": status, "status": status} for status in ("valid", "revoked")]
     result = {"name": {"en": "Card"}, "issued_on": "2026-01-05"}
@@ -219,7 +220,7 @@ def test_personal_data_export_is_an_uncached_download() -> None:
         "cases.list_own_proofs": {"items": proofs, "next": None},
         "cases.list_own_cases": {"items": [{"number": "a", **case}, {"number": "b", **case}], "next": None},
         "cases.list_own_external_cases": {"items": [{"number": "x", **named}], "next": None},
-        "rating.list_own_ratings": {"b": rating, "x": {"score": 4}},
+        "rating.list_own_ratings": {"b": rating, "x": external_rating},
         "notify.list_inbox": {"items": [{"id": "1"}], "next": "more"},
         "rating.list_written": {"items": [message], "next": None},
         "notify.get_preferences": {"locale": "en"},
@@ -230,7 +231,7 @@ def test_personal_data_export_is_an_uncached_download() -> None:
     data = json.loads(response.text)
     assert data["account"] == {"name": "张三"}
     assert [case["rating"] for case in data["cases"]["items"]] == [None, rating]
-    assert data["external_cases"]["items"] == [{"number": "x", **named, "rating": {"score": 4}}]
+    assert data["external_cases"]["items"] == [{"number": "x", **named, "rating": external_rating}]
     assert len(data["messages"]["items"]) == MAX_PAGES
     assert data["messages"]["next"] == "more", "the file says that there are more messages"
     assert data["drafts"] == [draft]
@@ -241,6 +242,7 @@ def test_personal_data_export_is_an_uncached_download() -> None:
         "drafts": ["/documents/clean"],
         "proofs": ["/proofs/valid/document"],
         "written_messages": ["/pictures/m/p-1"],
+        "external_cases": ["/pictures/x/p-4"],
     }
     urls = [gateway.state.settings.base_url + path for paths in linked.values() for path in paths]
     assert [file["url"] for file in data["files"]] == urls
