@@ -17,7 +17,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from onehall.contracts.events import WorkShared
 from services.notify import template_versions
-from services.notify.kinds.table import TO_APPLICANTS
+from services.notify.kinds.table import ON_CASE_PAGE
 from services.notify.locales import LOCALES
 from services.notify.queries import HelpersOf, decode_cursor, encode_cursor, find_helpers, find_names, present_message
 from services.notify.rendering import ItemNames, Topic, name_of, what_happened
@@ -134,7 +134,7 @@ def mark_all_read(session: Session, recipient: str) -> None:
 def mark_cases_read(session: Session, recipient: str, seen: dict[str, float]) -> None:
     """Mark what the page of each case showed at its Unix time. Replies to a rating have pages of their own."""
     values = {"recipient": recipient, "numbers": list(seen), "times": list(seen.values())}
-    session.execute(_READ_CASES, {**values, "events": TO_APPLICANTS})
+    session.execute(_READ_CASES, {**values, "events": ON_CASE_PAGE})
 
 
 def count_unread(session: Session, recipient: str) -> int:

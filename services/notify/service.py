@@ -43,7 +43,7 @@ from services.notify.escalations import digests as escalation_digests
 from services.notify.escalations import unstaffed_offices
 from services.notify.escalations.digests import Mornings
 from services.notify.gateway_api_client import ApiUnavailable
-from services.notify.handlers import accounts, applicants, citizens, staff
+from services.notify.handlers import accounts, applicants, citizens, external_cases, staff
 from services.notify.kinds import table as kinds
 from services.notify.kinds import topics
 from services.notify.letters import queries as letters
@@ -65,6 +65,14 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     @on_event(*kinds.OF_CASES)
     def on_case_event(self, session: Session, envelope: Envelope) -> None:
         applicants.notify_applicant(session, envelope)
+
+    @on_event("external-case.changed")
+    def on_external_case_changed(self, session: Session, envelope: Envelope) -> None:
+        external_cases.notify_of_change(session, envelope)
+
+    @on_event("external-case.deleted")
+    def on_external_case_deleted(self, session: Session, envelope: Envelope) -> None:
+        external_cases.delete_notifications(session, envelope)
 
     @on_event(*kinds.OF_RATINGS)
     def on_rectification(self, session: Session, envelope: Envelope) -> None:

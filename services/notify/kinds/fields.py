@@ -16,6 +16,8 @@ CASE: Final = (
     *RATE,
 )
 
+EXTERNAL_CASE: Final = ("number", "item", "link", "office")
+"""`office` is the name of the site."""
 APPOINTMENT: Final = (*CASE, "time", "place", "who")
 BOOKING: Final = (*ITEM, "hall", "starts_at")
 TURN: Final = (*ITEM, "hall", "queue_number", "counter")

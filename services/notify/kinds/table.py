@@ -159,6 +159,24 @@ OF_REVOCATIONS: Final = _by_name(
 """These replace `case.reopened` and `case.result-revoked` if a review has ended a valid approval, or an earlier
 certificate is valid again."""
 
+OF_EXTERNAL_CASES: Final = _by_name(
+    Kind("external-case.submitted", PROGRESS, Audience.PERSON, pages.CASE, fields.EXTERNAL_CASE, Reference.CASE,
+         true_while=_OPEN, sms_template="received"),
+    Kind("external-case.changed", PROGRESS, Audience.PERSON, pages.CASE, fields.EXTERNAL_CASE, Reference.CASE,
+         true_while=_OPEN, superseded_by=("external-case.changed",)),
+    Kind("external-case.needs-applicant", ACTION, Audience.PERSON, pages.CASE, fields.EXTERNAL_CASE, Reference.CASE,
+         true_while=("correction_requested", "provisionally_accepted"),
+         superseded_by=("external-case.needs-applicant",), sms_template="question"),
+    Kind("external-case.approved", ACTION, Audience.PERSON, pages.CASE, fields.EXTERNAL_CASE, Reference.CASE,
+         true_while=("approved",), superseded_by=("external-case.approved",), sms_template="decided"),
+    Kind("external-case.refused", ACTION, Audience.PERSON, pages.CASE, fields.EXTERNAL_CASE, Reference.CASE,
+         true_while=("refused", "not_accepted"), superseded_by=("external-case.refused",), sms_template="decided"),
+    Kind("external-case.ended", ACTION, Audience.PERSON, pages.CASE, fields.EXTERNAL_CASE, Reference.CASE,
+         true_while=("withdrawn", "lapsed"), superseded_by=("external-case.ended",), sms_template="decided"),
+)
+"""The handler of `external-case.changed` chooses one by the status. Their audience is no `APPLICANT`, because no
+officer here works on the case, and so nobody would print a letter."""
+
 REMINDERS: Final = _by_name(
     Kind("reminder.step-due", ACTION, Audience.APPLICANT, pages.CASE, fields.CASE, Reference.CASE,
          at_night=AtNight.WAITS, true_while=(*_IN_HAND, "provisionally_accepted"),
@@ -421,6 +439,7 @@ KINDS: Final[Mapping[str, Kind]] = _by_name(
     *OF_OUTCOMES.values(),
     *OF_EXTENSIONS.values(),
     *OF_REVOCATIONS.values(),
+    *OF_EXTERNAL_CASES.values(),
     *REMINDERS.values(),
     *OF_TICKETS.values(),
     *OF_ITEMS.values(),
@@ -448,8 +467,10 @@ def events_of(topics: Collection[str]) -> list[str]:
 
 
 TO_APPLICANTS: Final = [kind.name for kind in KINDS.values() if kind.audience is Audience.APPLICANT]
+ON_CASE_PAGE: Final = [*TO_APPLICANTS, *OF_EXTERNAL_CASES]
+"""Whoever has opened the page of the case has read what these say."""
 FOR_AGENTS: Final = frozenset(
-    name for name in (*TO_APPLICANTS, *OF_DRAFTS, "reminder.apply-now") if not KINDS[name].is_about_rating
+    name for name in (*ON_CASE_PAGE, *OF_DRAFTS, "reminder.apply-now") if not KINDS[name].is_about_rating
 )
 """Whoever may act for the recipient gets these, too. Ratings and offers are personal. No message contains the answer
 to an enquiry."""
@@ -459,7 +480,7 @@ URGENT_LETTERS: Final = [kind.name for kind in KINDS.values() if kind.is_by_lett
 """A letter about these is sent if nothing else reaches the person, even if they have not chosen letters."""
 
 ABOUT_OWN_MATTERS: Final = frozenset(
-    (*TO_APPLICANTS, *OF_DRAFTS, *OF_RATINGS, *OF_MESSAGES, *CALLED_OFF, *TO_STAFF, *DIGESTS)
+    (*ON_CASE_PAGE, *OF_DRAFTS, *OF_RATINGS, *OF_MESSAGES, *CALLED_OFF, *TO_STAFF, *DIGESTS)
 ) | {"certificate.revoked", "mandate.agreed"}
 """The texts for which "there is news of your matter" is true. A cancelled booking is among them, because the request to
 sign in may save somebody the trip."""

@@ -118,6 +118,12 @@ short-subjects:
   ticket.near: "{{ queue_number }}, get ready"
   draft.expiring: Draft ends in 3 days
   draft.item-withdrawn: Service has closed
+  external-case.submitted: Application received
+  external-case.changed: Status has changed
+  external-case.needs-applicant: Something is missing
+  external-case.approved: Application approved
+  external-case.refused: Not successful
+  external-case.ended: Application ended
   draft.expired: Draft deleted
   rating.reminded: Please rate us
   rating.reply-not-counted: Reply not counted
@@ -1145,6 +1151,48 @@ events:
       Your certificate from "{{ item }}" ({{ number }}) {% if valid_until %}is valid until {{ valid_until }}{% else %}will expire, and can be renewed now{% endif %}.
 
       If you still need a certificate, please apply for a new one in time: open your application and begin there.
+
+  external-case.submitted:
+    subject: "Application received on another site: {{ item }}"
+    body: |
+      {{ office or "The site that handles this service" }} reports that it has received your application "{{ item }}" ({{ number }}).
+
+      You can follow it in My applications.
+
+  external-case.changed:
+    subject: "News from another site: {{ item }}"
+    body: |
+      {{ office or "The site that handles this service" }} reports that the status of your application "{{ item }}" ({{ number }}) has changed.
+
+      The page of your application shows the new status.
+
+  external-case.needs-applicant:
+    subject: "Another site needs something from you: {{ item }}"
+    body: |
+      {{ office or "The site that handles this service" }} reports that something is missing from your application "{{ item }}" ({{ number }}).
+
+      Please open that site from the page of your application. It says what is missing, and by when.
+
+  external-case.approved:
+    subject: "Approved on another site: {{ item }}"
+    body: |
+      {{ office or "The site that handles this service" }} reports that your application "{{ item }}" ({{ number }}) is approved.
+
+      The result is on that site. The page of your application leads there.
+
+  external-case.refused:
+    subject: "Not successful on another site: {{ item }}"
+    body: |
+      {{ office or "The site that handles this service" }} reports that your application "{{ item }}" ({{ number }}) was refused or not accepted.
+
+      The reasons, and how to object, are on that site. The page of your application leads there.
+
+  external-case.ended:
+    subject: "Ended on another site: {{ item }}"
+    body: |
+      {{ office or "The site that handles this service" }} reports that your application "{{ item }}" ({{ number }}) has ended without a decision.
+
+      It was withdrawn, or a time limit has passed. The page of your application shows which.
 
   rating.invited:
     subject: "How did we do? {{ item }}"

@@ -994,6 +994,48 @@ events:
 
       如果您还需要这份证照，请及时办理新证：打开申请页面，从那里开始办理。
 
+  external-case.submitted:
+    subject: "其他网站已收到申请：{{ item }}"
+    body: |
+      据{{ office or "承办网站" }}报送，您的申请“{{ item }}”（申请编号 {{ number }}）已提交。
+
+      您可以在“我的申请”中查看进度。
+
+  external-case.changed:
+    subject: "其他网站的申请有新进展：{{ item }}"
+    body: |
+      据{{ office or "承办网站" }}报送，您的申请“{{ item }}”（申请编号 {{ number }}）有了新进展。
+
+      请在申请页面查看最新状态。
+
+  external-case.needs-applicant:
+    subject: "请到其他网站补充材料：{{ item }}"
+    body: |
+      据{{ office or "承办网站" }}报送，您的申请“{{ item }}”（申请编号 {{ number }}）还需要补充材料。
+
+      请从申请页面前往该网站，查看缺什么、何时之前补交。
+
+  external-case.approved:
+    subject: "其他网站已批准申请：{{ item }}"
+    body: |
+      据{{ office or "承办网站" }}报送，您的申请“{{ item }}”（申请编号 {{ number }}）已获批准。
+
+      办理结果在该网站上，可以从申请页面前往查看。
+
+  external-case.refused:
+    subject: "其他网站的申请未通过：{{ item }}"
+    body: |
+      据{{ office or "承办网站" }}报送，您的申请“{{ item }}”（申请编号 {{ number }}）未获批准或未被受理。
+
+      原因和提出异议的途径在该网站上，可以从申请页面前往查看。
+
+  external-case.ended:
+    subject: "其他网站的申请已终止：{{ item }}"
+    body: |
+      据{{ office or "承办网站" }}报送，您的申请“{{ item }}”（申请编号 {{ number }}）已终止，没有作出决定。
+
+      申请已撤回或已超过期限，详情见申请页面。
+
   rating.invited:
     subject: "请评价这次服务：{{ item }}"
     body: |

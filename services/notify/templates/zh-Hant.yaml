@@ -994,6 +994,48 @@ events:
 
       如果您還需要這份證照，請及時辦理新證：開啟申請頁面，從那裏開始辦理。
 
+  external-case.submitted:
+    subject: "其他網站已收到申請：{{ item }}"
+    body: |
+      據{{ office or "承辦網站" }}報送，您的申請「{{ item }}」（申請編號 {{ number }}）已提交。
+
+      您可以在「我的申請」中查看進度。
+
+  external-case.changed:
+    subject: "其他網站的申請有新進展：{{ item }}"
+    body: |
+      據{{ office or "承辦網站" }}報送，您的申請「{{ item }}」（申請編號 {{ number }}）有了新進展。
+
+      請在申請頁面查看最新狀態。
+
+  external-case.needs-applicant:
+    subject: "請到其他網站補充材料：{{ item }}"
+    body: |
+      據{{ office or "承辦網站" }}報送，您的申請「{{ item }}」（申請編號 {{ number }}）還需要補充材料。
+
+      請從申請頁面前往該網站，查看缺甚麼、何時之前補交。
+
+  external-case.approved:
+    subject: "其他網站已批准申請：{{ item }}"
+    body: |
+      據{{ office or "承辦網站" }}報送，您的申請「{{ item }}」（申請編號 {{ number }}）已獲批准。
+
+      辦理結果在該網站上，可以從申請頁面前往查看。
+
+  external-case.refused:
+    subject: "其他網站的申請未通過：{{ item }}"
+    body: |
+      據{{ office or "承辦網站" }}報送，您的申請「{{ item }}」（申請編號 {{ number }}）未獲批准或未被受理。
+
+      原因和提出異議的途徑在該網站上，可以從申請頁面前往查看。
+
+  external-case.ended:
+    subject: "其他網站的申請已終止：{{ item }}"
+    body: |
+      據{{ office or "承辦網站" }}報送，您的申請「{{ item }}」（申請編號 {{ number }}）已終止，沒有作出決定。
+
+      申請已撤回或已超過期限，詳情見申請頁面。
+
   rating.invited:
     subject: "請評價這次服務：{{ item }}"
     body: |

@@ -45,6 +45,7 @@ def test_service_handles_every_event_that_it_notifies_of() -> None:
         *table.OF_OUTCOMES,
         *table.OF_EXTENSIONS,
         *table.OF_REVOCATIONS,
+        *table.OF_EXTERNAL_CASES,
         *table.OF_COMPANIES,
         *table.OF_TICKETS,
     }

@@ -14,6 +14,7 @@ from onehall.contracts.actors import OWN_CLIENTS, Actor, is_company
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError
 from services.cases.casework.progress import store
 from services.cases.casework.progress.codes import PROGRESS_ASSISTANT, PROGRESS_IP, Access, Decoded, ProgressKeys
+from services.cases.casework.progress.external_standing import list_external_standing
 from services.cases.casework.progress.views import lateness_view, progress_view, status_view
 from services.cases.city.cross_region.result_paper import describe_paper
 from services.cases.core import contact_details
@@ -90,12 +91,16 @@ def _find(
 
 
 def list_for_messages(tx: Transaction, keys: ProgressKeys, numbers: Sequence[str]) -> dict[str, dict[str, Any]]:
-    """Return `list_standing` with codes. A joint case has the facts of its first part."""
+    """Return `list_standing` with codes. A joint case has the facts of its first part, and an external case
+    only its status."""
     found = with_codes(tx, keys, list_standing(tx, numbers))
     unknown = [number for number in numbers if number not in found and is_case_number(number)]
     if first_parts := joint_cases.map_first_parts(tx.session, unknown):
         of_parts = with_codes(tx, keys, list_standing(tx, list(first_parts.values())))
         found |= {joint: of_parts[number] for joint, number in first_parts.items()}
+    if others := [number for number in unknown if number not in found]:
+        for number, standing in list_external_standing(tx, others).items():
+            found[number] = dict(standing)
     return found
 
 
