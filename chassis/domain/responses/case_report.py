@@ -37,6 +37,8 @@ class CaseFigures(TypedDict):
     """The required documents of the decided cases."""
     documents_spared: int
     """Those of them that were fetched or waived, as on `/figures`."""
+    external: int
+    """Cases that other sites have reported, by their first step. They are in no other figure."""
 
 
 class Comparison(TypedDict):

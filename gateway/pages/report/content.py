@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from chassis.domain.rating_publication import find_completion
 from chassis.domain.working_days import day_of
 from gateway.pages.report.attention import Concern, choose_concerns
-from gateway.pages.report.figures import ALL, DECIDED, FILED, GOOD_RATE, KEY, LATE, ON_TIME, RATED, SHOWN, Figure
+from gateway.pages.report.figures import ALL, DECIDED, EXTERNAL, FILED, GOOD_RATE, KEY, LATE, ON_TIME, RATED, Figure
 from gateway.pages.report.indicators import list_indicators
 from gateway.pages.report.queries import Report, Row
 from gateway.pages.report.trends import Trend, draw_trend, read_history
@@ -140,7 +140,9 @@ def write_content(report: Report, zone: ZoneInfo) -> Content:
         warnings=_list_warnings(report),
         key_figures=[_write_key_figure(total, figure, report) for figure in KEY],
         other_figures=[
-            Tile(translate(figure.label), _compare(total, figure, report)) for figure in SHOWN if figure not in KEY
+            Tile(translate(figure.label), _compare(total, figure, report))
+            for figure in report.columns
+            if figure not in KEY
         ],
         indicator_columns=[
             translate("report.indicator"),
@@ -154,7 +156,7 @@ def write_content(report: Report, zone: ZoneInfo) -> Content:
         last_month=translate.short_month(months[-1]),
         concerns=concerns,
         concerns_note=_write_concerns_note(report, concerns),
-        columns=[translate(figure.label) for figure in SHOWN],
+        columns=[translate(figure.label) for figure in report.columns],
         total=_write_row(total, report),
         ratings_note=_write_ratings_note(report),
         charts=[chart for chart in charts if chart.bars or chart.unranked_note],
@@ -254,7 +256,7 @@ def _write_indicators(report: Report) -> list[IndicatorRow]:
 
 
 def _write_row(row: Row, report: Report) -> TableRow:
-    return TableRow(row.name, row.region, [_compare(row, figure, report) for figure in SHOWN])
+    return TableRow(row.name, row.region, [_compare(row, figure, report) for figure in report.columns])
 
 
 def _compare(row: Row, figure: Figure, report: Report) -> Cell:
@@ -301,8 +303,9 @@ def _draw(report: Report, figure: Figure, kind: str, rows: Sequence[Row]) -> Cha
 
 def _list_definitions(report: Report) -> list[Definition]:
     translate = report.translate
+    figures = (*ALL, EXTERNAL) if EXTERNAL in report.columns else ALL
     keys = [
-        *((figure.label, figure.definition) for figure in ALL),
+        *((figure.label, figure.definition) for figure in figures),
         ("figures.open", "figure-definition.open"),
         ("report.overdue", "figure-definition.overdue"),
         ("report.late-decisions", "figure-definition.late-decisions"),

@@ -38,6 +38,7 @@ GOOD_RATE: Final = Figure("good_rate", "figure-definition.good_rate", "share", 1
 SETTLED: Final = Figure("settled_rate", "figure-definition.settled_rate", "share")
 LATE: Final = Figure("late", "figure-definition.late_cases")
 BAD: Final = Figure("bad", "figure-definition.bad")
+EXTERNAL: Final = Figure("external", "figure-definition.external")
 
 SHOWN: Final = (
     FILED,
@@ -51,7 +52,7 @@ SHOWN: Final = (
     GOOD_RATE,
     SETTLED,
 )
-"""The columns of the tables."""
+"""The columns that the tables always have."""
 KEY: Final = (FILED, ON_TIME, ONLINE, SPARED, GOOD_RATE)
 """The figures that come first, each with its trend."""
 ALL: Final = (*SHOWN, LATE, BAD)

@@ -12,7 +12,7 @@ from chassis.domain.rating_publication import find_completion
 from chassis.domain.responses.case_report import CaseFigures, CaseReport, Comparison, DepartmentRow, ReportFinding
 from chassis.domain.responses.rating_report import MonthRatings, RatingFigures, RatingReport
 from gateway.i18n import Catalogue
-from gateway.pages.report.figures import MonthFigures
+from gateway.pages.report.figures import EXTERNAL, SHOWN, Figure, MonthFigures
 from gateway.rpc.calls import Calls, InternalError
 from gateway.rpc.methods import cases, rating
 from onehall.contracts.errors import Fault, InvalidInput, ServiceUnavailable
@@ -29,6 +29,7 @@ _NO_FIGURES: Final = CaseFigures(
     corrections=0,
     documents_needed=0,
     documents_spared=0,
+    external=0,
 )
 _NO_CASES: Final = Comparison(current=_NO_FIGURES, previous=_NO_FIGURES, open=0, open_overdue=0)
 
@@ -79,6 +80,14 @@ class Report:
     def total(self) -> Row:
         row = self._join(self.translate("figures.total"), self.cases["total"], lambda month: month["total"])
         return replace(row, current=replace(row.current, is_total=True), previous=replace(row.previous, is_total=True))
+
+    @property
+    def columns(self) -> tuple[Figure, ...]:
+        """Where no site reports cases, a zero would say that nobody has applied on one."""
+        total = self.cases["total"]
+        if total["current"]["external"] or total["previous"]["external"]:
+            return (*SHOWN, EXTERNAL)
+        return SHOWN
 
     @property
     def history(self) -> dict[str, MonthFigures]:

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from chassis.formats.xlsx.workbooks import Cell, Share, Sheet, workbook
 from gateway.pages.report.content import write_content
-from gateway.pages.report.figures import ALL, KEY, Figure, Value
+from gateway.pages.report.figures import ALL, EXTERNAL, KEY, Figure, Value
 from gateway.pages.report.indicators import list_indicators
 from gateway.pages.report.queries import Report, Row
 from gateway.pages.report.trends import read_history
@@ -51,12 +51,17 @@ def _make_sheet(report: Report, kind: str, rows: Sequence[Row]) -> Sheet:
     headings += [f"{translate(figure.label)} {month}" for figure in ALL for month in months]
     if report.is_recent:
         headings += [translate("figures.open"), translate("report.overdue")]
+    has_external = EXTERNAL in report.columns
+    if has_external:
+        headings += [f"{translate(EXTERNAL.label)} {month}" for month in months]
     lines = []
     for row in (report.total, *rows):
         cells: list[Cell] = [row.name]
         cells += [_to_cell(month.read(figure), figure) for figure in ALL for month in (row.current, row.previous)]
         if report.is_recent:
             cells += [row.open, row.open_overdue]
+        if has_external:
+            cells += [row.current.cases["external"], row.previous.cases["external"]]
         lines.append(cells)
     return Sheet(headings, lines, translate(f"figures.by-{kind}"))
 

@@ -55,7 +55,7 @@
   [#text(size: 17pt, weight: "bold", figure.cell.value) #text(size: 12pt, arrow(figure.cell))],
   small[#words.before #figure.cell.before],
 )
-#let tiles(cells) = block(breakable: false, grid(columns: (1fr,) * 5, gutter: 2mm, inset: (x: 2.2mm, y: 3.5mm), fill: pale, ..cells))
+#let tiles(cells) = block(breakable: false, grid(columns: (1fr,) * cells.len(), gutter: 2mm, inset: (x: 2.2mm, y: 3.5mm), fill: pale, ..cells))
 
 == #words.key-figures #h(1fr) #text(weight: "regular", small(said.ratings_note))
 #tiles(said.key_figures.map(figure => stack(spacing: 4mm, tile(figure), line-chart(figure))))
@@ -142,7 +142,7 @@
   set par(leading: 0.5em)
   set table.cell(breakable: false)
   table(
-    columns: (1fr, ..said.columns.map(_ => 14.4mm)),
+    columns: (1fr, ..said.columns.map(_ => if said.columns.len() > 10 { 13.6mm } else { 14.4mm })),
     align: (x, y) => (if x == 0 { left } else { right }) + (if y == 0 { bottom } else { top }),
     inset: (x: 0.7mm, y: 1.8mm),
     stroke: (_, y) => (bottom: if y == 0 { 0.8pt + brand } else { rule }),

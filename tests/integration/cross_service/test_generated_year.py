@@ -117,6 +117,7 @@ def test_the_recount_imports_nothing_of_the_product():
 def test_the_year_has_all_that_could_be_miscounted(played, facts):
     tally = facts.tally()
     kinds = (*EVENTS, "open_overdue", "spared", "unfounded", "settled_in_time", "satisfied", "dissatisfied")
+    assert tally["external"]
     assert [kind for kind in kinds if not tally[kind]] == []
     assert tally["overdue"] > tally["late_cases"]
     assert tally["settled"] > tally["settled_in_time"]
@@ -180,15 +181,16 @@ def test_the_cases_of_the_leaders_report_equal_the_recount(played, facts):
                 ("departments", "department", attrgetter("department")),
                 ("regions", "region", in_rows_of(area)),
             ):
-                needs_row = ("filed", "approved", "refused", "late_cases", "corrections", "open")
+                needs_row = ("filed", "approved", "refused", "late_cases", "corrections", "open", "external")
                 compare.table(f"{month} {area}", by(shown[table], column), own.group(key), count, needs_row)
     assert compare.differences == []
 
 
 def test_the_services_of_the_leaders_report_equal_the_recount(played):
     compare = Comparison()
+    offered = [*played.shipped, *record.SERVICES, record.ON_OTHER_SITE]
     for area in AREAS:
-        compare.row(area, read_report(played, MONTHS[-1], area)["services"], recount.count_services(area))
+        compare.row(area, read_report(played, MONTHS[-1], area)["services"], recount.count_services(offered, area))
     assert compare.differences == []
 
 
@@ -281,7 +283,7 @@ def test_exact_counts_add_up(played):
         for table in ("departments", "regions"):
             rows = [row | row["current"] for row in report[table]]
             total = report["total"] | report["total"]["current"]
-            names = (*counts, "documents_spared", "open", "open_overdue")
+            names = (*counts, "documents_spared", "external", "open", "open_overdue")
             assert add_up(rows, names) == add_up([total], names), (report["month"], table)
     year = add_up([report["total"]["current"] for report in reports], ("filed", "decided", "late"))
     assert list(year.values()) == [city["total"][name] for name in ("filed", "decided", "late_cases")]

@@ -20,6 +20,7 @@ def month_of_cases(filed=100, decided=90, late=0, days=3, online=0.6):
         "corrections": filed // 10,
         "documents_needed": decided * 3,
         "documents_spared": decided,
+        "external": 0,
     }
 
 

@@ -14,9 +14,10 @@ from chassis.domain.city_replica import COPY, CityCopy
 from chassis.messaging import event_history
 from chassis.runtime.event_handlers import CATCH_ALL_HANDLER, OnEvent, handle_batch
 from chassis.util import clock
-from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.actors import REPORT_SCOPE, SYSTEM, Actor
 from onehall.contracts.city import empty_directory
 from onehall.contracts.envelope import Envelope
+from services.cases.catalogue.source import publishing
 from services.cases.catalogue.subject_question import SUBJECT
 from services.cases.core.handling.deadline_timers import CLOCK
 from services.rating.service import RatingService
@@ -26,6 +27,7 @@ from tests.support.rating.transactions import rating_transaction
 from tests.support.year import record
 
 OPERATOR = Actor("olga", "web", roles=("operator",))
+SITE = Actor("tax-site", "tax-site", scopes=(REPORT_SCOPE,), department=record.ON_OTHER_SITE.department)
 START = datetime(2024, 12, 20, tzinfo=record.CHINA)
 
 _HANDLERS = {
@@ -73,6 +75,7 @@ class Player:
         moments += [(night, self._pass_night) for night in self.year.nights]
         for case in self.year.cases:
             moments += _PlayedCase(self, case).list_moments()
+        moments += [(case.approved_at, partial(self._report, case)) for case in self.year.external_cases]
         # a night leaves the encounters of the last minutes to the next one
         moments.append((record.LAST_NIGHT - timedelta(minutes=30), self.relay))
         moments.append((record.TODAY, self._count))
@@ -92,7 +95,34 @@ class Player:
         with self.rating_database.transaction() as session:
             session.execute(text("UPDATE schedule SET due_at = :at, next_at = :at"), {"at": START})
         self._change_city(departments=[_department(code) for code in record.DEPARTMENTS])
+        self.shipped = self._list_shipped()
         self.cases.publish(*map(_guide, record.SERVICES))
+        site = {"url": "https://tax.example/", "name": "电子税务局", "client": SITE.client}
+        guide = _guide(record.ON_OTHER_SITE) | {"external": site}
+        self.cases.apply(publishing.plan_import(self.cases.database, [guide]))
+
+    def _list_shipped(self):
+        """Return the services that a new database has. Nobody applies for them, but they are among all services."""
+        services = []
+        for item in self.cases.catalogue.all():
+            described = item.description
+            if "parts" not in described:
+                facts = {"promised_days": described["promised_days"], "handling": described.get("handling")}
+                services.append(record.Service(item.code, item.department, item.region, **facts))
+        return services
+
+    def _report(self, case):
+        citizen = Actor(str(uuid.uuid4()), "web")
+        steps = [
+            {"status": "submitted", "at": case.submitted_at.isoformat()},
+            {"status": "closed", "decision": "approved", "at": case.approved_at.isoformat()},
+        ]
+        report = {"item": record.ON_OTHER_SITE.code, "sub": citizen.subject, "version": 1, "steps": steps}
+        report |= {"url": "https://tax.example/", "notified": False, "rated": False}
+        number = self.cases.call("report_external_case", citizen.subject, report, citizen.subject, actor=SITE)["number"]
+        self.relay()
+        shown = self.cases.call("get_encounters", number, actor=citizen)
+        self.rating(citizen).rate_encounter(shown, None, {"score": case.score})
 
     def _hand_over(self, handover):
         if handover.item:

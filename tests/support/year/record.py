@@ -57,6 +57,7 @@ SERVICES = (
     Service("year-bus-pass", "ageing", SOUTH, 0, approval=AUTOMATIC, handling="online"),
     Service("year-heating", "ageing", HILL, approval=OFFERED),
 )
+ON_OTHER_SITE = Service("year-tax", "transport", HILL, 0, 1)
 
 
 @dataclass(frozen=True)
@@ -101,11 +102,21 @@ class Case:
     ratings: list[Rating] = field(default_factory=list)
 
 
+@dataclass(frozen=True)
+class ExternalCase:
+    """An application for `ON_OTHER_SITE`. Its site reports it when it is approved, and the applicant rates it."""
+
+    submitted_at: datetime
+    approved_at: datetime
+    score: int
+
+
 @dataclass
 class Year:
     handovers: list[Handover]
     nights: list[datetime]
     cases: list[Case] = field(default_factory=list)
+    external_cases: list[ExternalCase] = field(default_factory=list)
 
     def find_responsible(self, service: Service, at: datetime) -> str:
         department = service.department
@@ -166,6 +177,10 @@ class _Generator:
         for service, course in islice(zip(cycle(SERVICES), cycle(_COURSES)), cases):
             ends = [handover.at for handover in year.handovers if handover.item in (None, service.code)]
             year.cases.append(self._case(service, course, self._filing_time([*ends, LAST_NIGHT])))
+        for _ in range(cases // 6):
+            at = self._moment(self.random.randrange(1, 330))
+            approved_at = self._after(at, _DAYS_OF_STAFF)
+            year.external_cases.append(ExternalCase(at, approved_at, self.random.randint(3, 5)))
         return year
 
     def _filing_time(self, ends: list[datetime]) -> datetime:

@@ -14,7 +14,7 @@ from fractions import Fraction
 
 import holidays
 
-from tests.support.year.record import CHINA, ENCOUNTERS, SERVICES, TODAY, Case, Rating, Year
+from tests.support.year.record import CHINA, ENCOUNTERS, ON_OTHER_SITE, TODAY, Case, Rating, Service, Year
 
 _CALENDAR = holidays.country_holidays("CN")
 _DAY = timedelta(days=1)
@@ -65,7 +65,11 @@ class Facts(tuple[Fact, ...]):
 
 
 def list_facts(year: Year, smallest_count: int) -> Facts:
-    return Facts(fact for case in year.cases for fact in _Course(year, case, smallest_count).list_facts())
+    facts = [fact for case in year.cases for fact in _Course(year, case, smallest_count).list_facts()]
+    place = (ON_OTHER_SITE.department, ON_OTHER_SITE.region, ON_OTHER_SITE.code)
+    # neither their decisions nor their ratings count anywhere
+    facts += [Fact("external", f"{case.submitted_at:%Y-%m}", *place, channel="") for case in year.external_cases]
+    return Facts(facts)
 
 
 def find_row(fact: Fact, area: str | None) -> str:
@@ -106,11 +110,12 @@ def count_for_leaders(facts: Facts) -> dict:
         "corrections": tally["corrections"],
         "documents_needed": tally["needed"],
         "documents_spared": tally["spared"],
+        "external": tally["external"],
     }
 
 
-def count_services(area: str) -> dict:
-    services = [service for service in SERVICES if service.region.startswith(area.removesuffix("00"))]
+def count_services(offered: Iterable[Service], area: str) -> dict:
+    services = [service for service in offered if service.region.startswith(area.removesuffix("00"))]
     online = sum(service.handling == "online" for service in services)
     silent = sum(service.handling is None for service in services)
     at_once = sum(service.promised_days == 0 for service in services)

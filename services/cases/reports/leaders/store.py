@@ -1,4 +1,5 @@
-"""Reads the monthly sums of the statistics and of documents, by department, by region and in total."""
+"""Reads the monthly sums of the statistics, of documents and of external cases: by department, by region and in
+total."""
 
 from __future__ import annotations
 
@@ -9,6 +10,7 @@ from typing import Final, NamedTuple
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.working_days import LOCAL, add_months, start_of
 
 
 @dataclass(slots=True)
@@ -48,12 +50,14 @@ class Sums(NamedTuple):
     events: list[EventSum]
     decisions: list[DecisionSum]
     documents: list[DocumentSum]
+    external: list[Sum]
 
     def select_totals(self) -> Sums:
         return Sums(
             [row for row in self.events if row.is_total],
             [row for row in self.decisions if row.is_total],
             [row for row in self.documents if row.is_total],
+            [row for row in self.external if row.is_total],
         )
 
 
@@ -69,6 +73,15 @@ _SUM: Final = """
 _EVENTS: Final = text(_SUM.format(table="event_counts", columns="event, channel"))
 _DECISIONS: Final = text(_SUM.format(table="decision_counts", columns="days, kept"))
 _DOCUMENTS: Final = text(_SUM.format(table="document_figures", columns="outcome"))
+_EXTERNAL: Final = text(
+    f"""
+    SELECT month, department, region, count(*) FROM (
+        SELECT CAST(date_trunc('month', submitted_at AT TIME ZONE '{LOCAL}') AS date) AS month, department, region
+        FROM external_cases WHERE submitted_at >= :since AND submitted_at < :until AND starts_with(region, :area)
+    ) AS reported
+    GROUP BY month, GROUPING SETS (department, region, ()) HAVING month >= :previous OR GROUPING(department, region) = 3
+    """  # noqa: S608 - the names are our own
+)
 
 
 def load_sums(session: Session, first: date, previous: date, month: date, area: str) -> Sums:
@@ -77,8 +90,10 @@ def load_sums(session: Session, first: date, previous: date, month: date, area: 
     `area` is the beginning of region codes, and empty for all regions.
     """
     values = {"first": first, "previous": previous, "month": month, "area": area}
+    period = {"since": start_of(first), "until": start_of(add_months(month, 1))}
     return Sums(
         [EventSum(*row) for row in session.execute(_EVENTS, values)],
         [DecisionSum(*row) for row in session.execute(_DECISIONS, values)],
         [DocumentSum(*row) for row in session.execute(_DOCUMENTS, values)],
+        [Sum(*row) for row in session.execute(_EXTERNAL, values | period)],
     )

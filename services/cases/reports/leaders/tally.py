@@ -9,7 +9,7 @@ from typing import Final
 from chassis.domain.responses.case_report import CaseFigures, Comparison
 from onehall.contracts.events import CaseSubmitted
 from services.cases.reports.document_figures.store import Outcome
-from services.cases.reports.leaders.store import DecisionSum, DocumentSum, EventSum
+from services.cases.reports.leaders.store import DecisionSum, DocumentSum, EventSum, Sum
 from services.cases.reports.statistics.calculations import Exceeded, count_within, counts_of, round_share, times_of
 from services.cases.reports.statistics.store import OpenCount
 
@@ -24,6 +24,7 @@ class Tally:
     events: list[EventSum] = field(default_factory=list)
     decisions: list[DecisionSum] = field(default_factory=list)
     documents: list[DocumentSum] = field(default_factory=list)
+    external: list[Sum] = field(default_factory=list)
     open: list[OpenCount] = field(default_factory=list)
 
     def compare(self, month: date, previous: date) -> Comparison:
@@ -53,4 +54,5 @@ class Tally:
             corrections=counts["corrections"],
             documents_needed=sum(row.count for row in documents),
             documents_spared=sum(row.count for row in documents if row.outcome == Outcome.SPARED),
+            external=sum(row.count for row in self.external if row.month == month),
         )

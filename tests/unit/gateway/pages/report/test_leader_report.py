@@ -275,6 +275,22 @@ def test_an_indicator_that_nobody_knows_is_no_zero():
     assert "即办率0%上月" in shown
 
 
+@pytest.mark.slow
+def test_cases_of_other_sites_have_a_column_of_their_own_where_any_are_reported():
+    assert "其他网站办件" not in open_page()
+    month = month_of_cases() | {"external": 37}
+    tax = department("tax", named("税务局", "Tax"), current=month)
+    _, gateway = as_leader(case_report(total=comparison(month), departments=[tax]))
+    page = gateway.get("/report").text
+    cells = read_row(page, "税务局")
+    assert (cells[0], cells[-1]) == ("100 100", "37 0")
+    assert "本平台也不作核实" in page
+    pages = PdfReader(io.BytesIO(gateway.get("/report.pdf").content)).pages
+    assert "其他网站办件37↑上月0" in "".join("".join(page.extract_text() for page in pages).split())
+    headings, _, row = load_workbook(io.BytesIO(gateway.get("/report.xlsx").content))["按部门"].values
+    assert (headings[-2], *row[-2:]) == ("其他网站办件 2026年11月", 37, 0)
+
+
 def test_many_bounds_are_counted_and_none_is_singled_out():
     codes = [f"office-{index}" for index in range(9)]
     cases = case_report(departments=[department(code, named(code, code)) for code in codes])
