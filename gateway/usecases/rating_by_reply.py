@@ -98,11 +98,15 @@ async def _load_invited_case(rpc: Rpc, subject: str, reply: Reply) -> dict[str, 
     number = await rpc.by(_PLATFORM).call(notify.find_invitation, subject, reply.provider, reply.timestamp)
     if number is None:
         raise NotFound("invitation")
+    # rate limit by person, because all replies come from the provider's IP address
+    request_context.client_ip.set(f"reply {subject}"[:100])
     statuses = await rpc.by(_PLATFORM).call(cases.list_standing, [number])
-    code = statuses.get(number, {}).get("progress_code")
+    standing = statuses.get(number, {})
+    if standing.get("is_external"):
+        external: dict[str, Any] = await rpc.by(_PLATFORM).call(cases.get_invited_encounters, number, subject)
+        return external
+    code = standing.get("progress_code")
     if code is None:
         # the case was reopened, or its applicant no longer allows access without signing in
         raise NotFound("invitation")
-    # rate limit by person, because all replies come from the provider's IP address
-    request_context.client_ip.set(f"reply {subject}"[:100])
     return await rpc.call(cases.get_encounters_by_code, number, code)

@@ -9,6 +9,10 @@ from typing import Any, Final
 CLOSING: Final = "case.closed"
 """The type of the event that a case was closed. After the first one of a case, the citizen is invited to rate it."""
 
+EXTERNAL_SEQUENCE: Final = 1
+EXTERNAL_CHANNEL: Final = "web"
+"""A case that another site has reported has one encounter, its first closing, with this sequence and channel."""
+
 _DELIVERY: Final = "case.delivered"
 SERVED: Final = ("case.submitted", "case.corrected", "case.supplied", CLOSING, _DELIVERY)
 

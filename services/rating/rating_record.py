@@ -27,6 +27,7 @@ class Opinion:
     - `place`: the venue, set if there was no case.
     - `department`, `region` and `township`: where the case is stored, which decides who must answer a bad rating.
     - `served_at`: who has served, if that may be somebody else.
+    - `is_external`: another site has reported the case.
     """
 
     id: str
@@ -49,6 +50,7 @@ class Opinion:
     pictures: tuple[str, ...] = ()
     township: str | None = None
     served_at: Office | None = None
+    is_external: bool = False
 
     @property
     def rated(self) -> Office:

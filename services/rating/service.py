@@ -75,6 +75,12 @@ class RatingService(
         # do this last, because a rating also locks the row of the invitation before the encounter
         encounter_commands.save_encounter(tx, envelope)
 
+    @on_event("external-case.closed")
+    def on_external_case_closed(self, session: Session, envelope: Envelope) -> None:
+        tx = self.within(session)
+        invitations.invite_to_rate_external(tx, envelope)
+        encounter_commands.save_external_closing(tx, envelope)
+
     @on_event("case.reopened")
     def on_case_reopened(self, session: Session, envelope: Envelope) -> None:
         invitations.wait_for_decision(self.within(session), envelope)

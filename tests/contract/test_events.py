@@ -109,6 +109,7 @@ EXAMPLE = {
     "site": "tax.example",
     "status": "closed",
     "invitation": "wanted",
+    "closed_at": "2026-11-24T08:29:00Z",
     "sealed": "eyJhbGciOiJFQ0RILUVTIiwiZW5jIjoiQTI1NkdDTSJ9..aXY.c2VhbGVk.dGFn",
 }
 

@@ -54,7 +54,10 @@ async def rate_case(services: Services, actor: CasesActor, number: str, opinion:
 @router.get("/cases/{number:code}/rating", response_model=FollowedRating)
 async def get_rating(services: Services, actor: CasesActor, number: str) -> Response:
     # whoever may not see the case may not see its rating
-    await services.by(actor).call(cases.get_case, number)
+    try:
+        await services.by(actor).call(cases.get_case, number)
+    except NotFound:
+        await services.by(actor).call(cases.get_external_case, number)
     return JSONResponse(await services.by(actor).call(rating.get_rating, number))
 
 

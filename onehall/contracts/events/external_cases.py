@@ -43,12 +43,14 @@ class ExternalCaseClosed(ExternalCaseEvent):
     """An external case was closed for the first time, and can be rated.
 
     `invitation` is `none` if the site has asked for a rating itself or the step is old, and otherwise `wanted`.
+    `closed_at` is the time of the step, which may be long before the report.
     """
 
     type = "external-case.closed"
 
     decision: str
     invitation: str
+    closed_at: str
 
 
 class ExternalCaseDeleted(ExternalCaseEvent):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseRated, CaseRatingChanged, RatingChanged, RatingGiven
 from services.cases.core import store
+from services.cases.core.external_cases import store as external_cases
 from services.cases.core.locking_and_history import require_case
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import actions
@@ -15,7 +16,11 @@ def handle_rating(tx: Transaction, envelope: Envelope) -> None:
     """Enter a new or changed rating into the shared history of its case, and notify the case's subscribers."""
     rating = envelope.data
     assert isinstance(rating, RatingGiven | RatingChanged)  # noqa: S101 - on_event selects by type
-    case = require_case(store.lock_case(tx.session, rating.number), rating.number)
+    locked = store.lock_case(tx.session, rating.number)
+    if locked is None and external_cases.is_external(tx.session, rating.number):
+        # the history of an external case has only what its site has reported
+        return
+    case = require_case(locked, rating.number)
     if isinstance(rating, RatingGiven):
         enter_rating(tx, case, rating.score, envelope.channel)
     else:

@@ -8,6 +8,7 @@ from onehall.contracts.events import RectificationClosed, RectificationEvent, Re
 from onehall.contracts.events.rectifications import HISTORY_OF
 from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.core import store
+from services.cases.core.external_cases import store as external_cases
 from services.cases.core.locking_and_history import add_history_entry, require_case
 from services.cases.core.transaction import Transaction
 
@@ -17,7 +18,11 @@ def handle_rectification(tx: Transaction, envelope: Envelope) -> None:
     subscribers."""
     step = envelope.data
     assert isinstance(step, RectificationEvent)  # noqa: S101 - on_event selects by type
-    case = require_case(store.lock_case(tx.session, step.number), step.number)
+    locked = store.lock_case(tx.session, step.number)
+    if locked is None and external_cases.is_external(tx.session, step.number):
+        external_cases.mark_rectified(tx.session, step.number)
+        return
+    case = require_case(locked, step.number)
     if isinstance(step, RectificationOpened) and step.score:
         # the rating and its rectification are published together, and this event may be handled first
         case = enter_rating(tx, case, step.score, envelope.channel)

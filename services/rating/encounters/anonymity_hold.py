@@ -76,5 +76,7 @@ def _dump(pending: PendingRating) -> bytes:
 def _load(content: bytes) -> PendingRating:
     values: dict[str, Any] = json.loads(content)
     values["month"], values["until"] = date.fromisoformat(values["month"]), datetime.fromisoformat(values["until"])
+    # no migration can add a key to this content, because it has no access to the secret
+    values.setdefault("is_external", False)
     row: Any = SimpleNamespace(**values | {"pressure": json.loads(values["pressure"])})
     return pending_of(row, row.comment)

@@ -67,7 +67,8 @@ def detach(tx: Transaction) -> bool:
             if rating.department != each.rating.department:
                 # the successor must answer, but has not served
                 opinion = replace(opinion, served_at=Office("", rating.region))
-            _publish(tx, each, rating, replace(opinion, pictures=tuple(sent.get(rating.id, ()))))
+            opinion = replace(opinion, pictures=tuple(sent.get(rating.id, ())), is_external=each.is_external)
+            _publish(tx, each, rating, opinion)
     # leave out places where few cases were closed, because the changed count would show who has rated
     closings = [
         each for each, _ in detached if anonymity_sets.hide(each, _without_item_and_hall(each.rating), [HANDLING])

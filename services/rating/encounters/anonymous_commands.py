@@ -41,7 +41,7 @@ def rate_anonymously(
     rating = AnonymousRating(
         anonymous_store.new_id(), content, case.responsible, encounter.region, month, case.item, encounter.hall
     )
-    return save(tx, rating, readable_codes.new(), origin, pictures, encounter=encounter.rating, rater=rater)
+    return save(tx, rating, readable_codes.new(), origin, pictures, encounter=encounter, rater=rater)
 
 
 def save(
@@ -51,7 +51,7 @@ def save(
     origin: Origin,
     sent: tuple[str, ...],
     *,
-    encounter: str | None = None,
+    encounter: Encounter | None = None,
     rater: str | None = None,
 ) -> dict[str, Any]:
     """Save an anonymous rating of a service encounter or of a venue. Return it with the code by which its author finds
@@ -62,7 +62,9 @@ def save(
     # an auditor reviews the whole burst, so its ratings need no marks of their own
     signs = () if burst else tuple(found)
     until = tx.now + CHANGEABLE
-    saved = PendingRating(rating, anonymous_store.hash_of(code), encounter, rater, tx.actor.channel, until, signs)
+    saved = PendingRating(rating, anonymous_store.hash_of(code), None, rater, tx.actor.channel, until, signs)
+    if encounter is not None:
+        saved = replace(saved, encounter=encounter.rating, is_external=encounter.is_external)
     pending_anonymous_ratings.add(tx, saved)
     if burst:
         burst_detection.hold(tx.session, rating.id, burst)

@@ -5,11 +5,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import asdict, replace
+from datetime import datetime
 from typing import Any
 
 from chassis.db.database import Session
 from chassis.messaging import outbox
-from onehall.contracts.encounters import is_encounter
+from onehall.contracts.encounters import CLOSING, EXTERNAL_CHANNEL, EXTERNAL_SEQUENCE, is_encounter
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import CaseAlreadyRated, Fault, InvalidInput, NotFound, NotPermitted, RatingStands
 from onehall.contracts.events import (
@@ -19,6 +20,7 @@ from onehall.contracts.events import (
     DocumentsUndone,
     EncounterRated,
     EncounterRatingChanged,
+    ExternalCaseClosed,
     RatingChanged,
 )
 from services.rating import default_ratings, rated_parts
@@ -49,6 +51,16 @@ def save_encounter(tx: Transaction, envelope: Envelope) -> None:
     encounter = Encounter(
         case, envelope.sequence, event.type, envelope.channel, envelope.time, case.region, envelope.hall
     )
+    store.save(tx.session, encounter, tx.now)
+
+
+def save_external_closing(tx: Transaction, envelope: Envelope) -> None:
+    """Save the closing of an external case. It counts in no statistics, but hides who has rated anonymously."""
+    event = envelope.data
+    assert isinstance(event, ExternalCaseClosed)  # noqa: S101 - on_event selects by type
+    case = RatedCase.from_event(event)
+    at = datetime.fromisoformat(event.closed_at)
+    encounter = Encounter(case, EXTERNAL_SEQUENCE, CLOSING, EXTERNAL_CHANNEL, at, case.region, is_external=True)
     store.save(tx.session, encounter, tx.now)
 
 
@@ -158,4 +170,11 @@ def _event(
 def _opinion(tx: Transaction, encounter: Encounter, content: RatingContent) -> Opinion:
     opinion = named_opinion(tx, encounter.case, content)
     served_at = Office(encounter.case.responsible, encounter.region)
-    return replace(opinion, id=encounter.rating, encounter=encounter.sequence, hall=encounter.hall, served_at=served_at)
+    return replace(
+        opinion,
+        id=encounter.rating,
+        encounter=encounter.sequence,
+        hall=encounter.hall,
+        served_at=served_at,
+        is_external=encounter.is_external,
+    )

@@ -25,7 +25,8 @@ class Encounter:
     """An entry in the history of a case in which its applicant was served, so that they can rate it.
 
     `is_closing` is true for the entry in which the case was closed for the first time. The applicant is invited to rate
-    it. `region` is where they were served, which differs from the case's after a transfer.
+    it. `region` is where they were served, which differs from the case's after a transfer. `is_external` says that
+    another site has reported the case.
     """
 
     case: RatedCase
@@ -36,6 +37,7 @@ class Encounter:
     region: str
     hall: str | None = None
     is_closing: bool = False
+    is_external: bool = False
 
     @property
     def rating(self) -> str:
@@ -68,6 +70,7 @@ def encounters_in(shown: Mapping[str, Any]) -> list[Encounter]:
             region=entry.get("region", shown["region"]),
             hall=entry["hall"],
             is_closing=entry["sequence"] in closings[:1],
+            is_external=shown.get("is_external", False),
         )
         for entry in shown["encounters"]
     ]

@@ -13,7 +13,8 @@ from chassis.db.job_scheduler import Due
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.envelope import Envelope
-from onehall.contracts.events import CaseClosed, CaseReopened, RatingInvited, RatingReminded
+from onehall.contracts.events import CaseClosed, CaseReopened, ExternalCaseClosed, RatingInvited, RatingReminded
+from onehall.contracts.events.external_cases import INVITATION_WANTED
 from services.rating import default_ratings, store
 from services.rating.domain import RatedCase
 from services.rating.transaction import Transaction
@@ -26,14 +27,26 @@ def invite_to_rate(tx: Transaction, envelope: Envelope) -> None:
     closed = envelope.data
     assert isinstance(closed, CaseClosed)  # noqa: S101 - on_event selects by type
     case = RatedCase.from_event(closed)
+    # If the case was reopened and is decided again, the applicant has had an invitation, and is only reminded.
+    if _invite_once(tx, case, envelope.channel) or store.is_unrated(tx.session, case.number):
+        _await_rating(tx, case, envelope.channel)
+
+
+def invite_to_rate_external(tx: Transaction, envelope: Envelope) -> None:
+    """Invite the applicant of a case that another site has closed. No reminder and no default rating follow."""
+    closed = envelope.data
+    assert isinstance(closed, ExternalCaseClosed)  # noqa: S101 - on_event selects by type
+    if closed.invitation == INVITATION_WANTED:
+        _invite_once(tx, RatedCase.from_event(closed), envelope.channel)
+
+
+def _invite_once(tx: Transaction, case: RatedCase, channel: str) -> bool:
+    """Return False if the applicant was invited before, or has rated."""
     sequence = store.insert_invitation(tx.session, case, tx.now)
-    if sequence is not None:
-        system = replace(SYSTEM, channel=envelope.channel)
-        outbox.add(tx.session, RatingInvited(**asdict(case)), sequence=sequence, actor=system)
-        _await_rating(tx, case, envelope.channel)
-    elif store.is_unrated(tx.session, case.number):
-        # The case was reopened and is decided again. The applicant has had an invitation, so they are only reminded.
-        _await_rating(tx, case, envelope.channel)
+    if sequence is None:
+        return False
+    outbox.add(tx.session, RatingInvited(**asdict(case)), sequence=sequence, actor=replace(SYSTEM, channel=channel))
+    return True
 
 
 def _await_rating(tx: Transaction, case: RatedCase, channel: str) -> None:

@@ -32,6 +32,7 @@ class PendingRating:
     - `account`: may change the rating until `until`. It is None if somebody has rated with the code of their case, and
       then nobody can change it.
     - `code_hash`: the hash of the code by which the author finds the department's answer.
+    - `is_external`: another site has reported the case.
     """
 
     rating: AnonymousRating
@@ -41,9 +42,10 @@ class PendingRating:
     channel: str
     until: datetime
     pressure: tuple[Pressure, ...] = ()
+    is_external: bool = False
 
 
-_OWN: Final = ("code_hash", "encounter", "account", "channel", "until")
+_OWN: Final = ("code_hash", "encounter", "account", "channel", "until", "is_external")
 _COLUMNS: Final = (*anonymous_store.COLUMNS, *_OWN, "pressure")
 _LISTED: Final = ", ".join(_COLUMNS)
 _ADD = text(f"INSERT INTO waiting_ratings ({_LISTED}) VALUES ({', '.join(f':{name}' for name in _COLUMNS)})")  # noqa: S608

@@ -25,11 +25,11 @@ _MAX_DIGITS: Final = 10
 
 _COLUMNS: Final = (
     "number, sequence, event, item, department, region, kind, applicant, channel, hall, at, kept_at,"
-    " responsible, township"
+    " responsible, township, is_external"
 )
 _VALUES: Final = (
     ":number, :sequence, :event, :item, :department, :region, :kind, :applicant, :channel, :hall, :at, :kept_at,"
-    " nullif(:responsible, '-'), :township"
+    " nullif(:responsible, '-'), :township, :is_external"
 )
 
 # an event may lack the hall, so take it from the case that is shown; the township stays with the region, because the
@@ -240,4 +240,4 @@ def _content_values(content: RatingContent) -> dict[str, Any]:
 
 def _values(encounter: Encounter, now: datetime) -> dict[str, Any]:
     own = {name: getattr(encounter, name) for name in ("sequence", "event", "channel", "hall", "at", "region")}
-    return asdict(encounter.case) | own | {"kept_at": now}
+    return asdict(encounter.case) | own | {"kept_at": now, "is_external": encounter.is_external}

@@ -318,6 +318,7 @@ CREATE TABLE encounters (
     kept_at timestamp with time zone,
     responsible text,
     township text,
+    is_external boolean DEFAULT false NOT NULL,
     CONSTRAINT encounters_sequence_check CHECK ((sequence > 0))
 );
 
@@ -767,6 +768,7 @@ CREATE TABLE waiting_ratings (
     month date NOT NULL,
     burst text,
     encrypted_comment bytea,
+    is_external boolean DEFAULT false NOT NULL,
     CONSTRAINT waiting_ratings_check CHECK (((encounter IS NOT NULL) OR (account IS NULL))),
     CONSTRAINT waiting_ratings_comment_check CHECK ((length(comment) <= 1000)),
     CONSTRAINT waiting_ratings_month_check CHECK ((EXTRACT(day FROM month) = (1)::numeric)),
@@ -793,7 +795,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0044');
+INSERT INTO alembic_version VALUES ('0045');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -19,6 +19,9 @@ steps are missing in the statistics of channels and windows.
 
 Ratings of clinics and care homes, and their rectifications, are not counted here (`venue_batches` says why).
 
+The score of a case that another site has reported is not counted: a site chooses which cases it reports, and could
+leave out the bad ones. Its rectification is worked on here, and counts.
+
 Other transactions may want to change the same counts. So call these functions late in the transaction.
 """
 
@@ -130,6 +133,8 @@ def count_opinion(tx: Transaction, opinion: Opinion, before: Opinion | None = No
 
     A changed rating still counts in the month, channel, hall and office where it was first given.
     """
+    if opinion.is_external:
+        return
     if opinion.place and tx.session.execute(_IS_RATING_FOR_BATCH, {"id": opinion.id}).scalar():
         return
     if before is not None and opinion.number is not None:

@@ -52,7 +52,8 @@ _SERVED = text(
     f"""
     SELECT CAST(date_trunc('month', at AT TIME ZONE '{LOCAL}') AS date) AS month,
         coalesce(responsible, department), region, item, coalesce(hall, '') AS hall, count(*) AS served
-    FROM encounters WHERE kept_at > CAST(:since AS timestamptz) AND kept_at <= :until GROUP BY 1, 2, 3, 4, 5
+    FROM encounters WHERE kept_at > CAST(:since AS timestamptz) AND kept_at <= :until AND NOT is_external
+    GROUP BY 1, 2, 3, 4, 5
     """  # noqa: S608 - the names are our own
 )
 

@@ -8,16 +8,20 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from onehall.contracts import access
-from onehall.contracts.encounters import is_encounter
-from onehall.contracts.errors import NotFound, ServiceError
+from onehall.contracts.encounters import CLOSING, EXTERNAL_CHANNEL, EXTERNAL_SEQUENCE, is_encounter
+from onehall.contracts.errors import NotFound, NotPermitted, ServiceError
 from onehall.contracts.successors import HandoverHistory
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.casework.progress.queries import find
 from services.cases.casework.progress.views import encounters_view
 from services.cases.catalogue import handovers
 from services.cases.core import access_log, store
-from services.cases.core.responsibility import list_responsible
+from services.cases.core.external_cases import queries as external_queries
+from services.cases.core.external_cases import store as external_store
+from services.cases.core.external_cases.domain import ExternalCase
+from services.cases.core.responsibility import find_current, list_responsible
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
@@ -30,7 +34,10 @@ def get_encounters(tx: Transaction, number: str) -> dict[str, Any]:
     applicant."""
     case = store.load_case(tx.session, number) if is_case_number(number) else None
     if case is None:
-        raise NotFound("case", number)
+        external = external_queries.find_visible(tx, number, access.HISTORY)
+        if external is None:
+            raise NotFound("case", number)
+        return _describe_external(tx, external, is_by_code=False)
     roles.require_visible(tx.actor, case)
     access_log.log_access(tx, case, access.HISTORY, None)
     return _encounters(tx, case, is_by_code=False)
@@ -45,6 +52,38 @@ def look_up_encounters(
     """
     found = find(tx, keys, number, code)
     return found if isinstance(found, ServiceError) else _encounters(tx, found, is_by_code=True)
+
+
+def get_invited_encounters(tx: Transaction, number: str, applicant: str) -> dict[str, Any]:
+    """Return the encounters of an external case, whose applicant has replied to the invitation. Such a case has no
+    code, so only the platform's own process may ask."""
+    if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
+        raise NotPermitted("get_invited_encounters")
+    case = external_store.load(tx, number) if is_case_number(number) else None
+    if case is None or case.applicant != applicant:
+        raise NotFound("case", number)
+    return _describe_external(tx, case, is_by_code=True)
+
+
+def _describe_external(tx: Transaction, case: ExternalCase, *, is_by_code: bool) -> dict[str, Any]:
+    """Return what `encounters_view` returns of other cases. Only the first closing can be rated."""
+    encounters = []
+    if case.closed_at is not None:
+        closing = {"sequence": EXTERNAL_SEQUENCE, "event": CLOSING, "at": time_view(case.closed_at)}
+        served = {"channel": EXTERNAL_CHANNEL, "hall": None, "responsible": find_current(tx.session, case)}
+        encounters.append(closing | served)
+    return {
+        "number": case.number,
+        "item": case.item,
+        "item_name": tx.catalogue.name_of(case.item),
+        "department": case.department,
+        "region": case.region,
+        "kind": case.kind,
+        "applicant": case.applicant,
+        "is_by_code": is_by_code,
+        "is_external": True,
+        "encounters": encounters,
+    }
 
 
 def _encounters(tx: Transaction, case: Case, *, is_by_code: bool) -> dict[str, Any]:

@@ -45,6 +45,7 @@ class ProgressEntrypoints(CasesBase):
             tool_calls.count_call(tx, self._progress_keys())
 
     get_encounters = rpc_in_transaction(rateable_encounters.get_encounters)
+    get_invited_encounters = rpc_in_transaction(rateable_encounters.get_invited_encounters)
 
     @rpc
     def get_encounters_by_code(self, number: str, code: str) -> dict[str, Any]:

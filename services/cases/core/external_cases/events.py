@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from chassis.messaging import outbox
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.events import ExternalCaseChanged, ExternalCaseClosed, ExternalCaseDeleted, ExternalCaseEvent
 from onehall.contracts.events.external_cases import ALL_CHANNELS, INBOX_ONLY, INVITATION_WANTED, NO_INVITATION
@@ -29,7 +30,10 @@ def emit_closed(tx: Transaction, case: ExternalCase) -> ExternalCase:
     invitation = NO_INVITATION
     if is_recent(tx, last) and not case.progress.is_rated:
         invitation = INVITATION_WANTED
-    return _emit(tx, case, ExternalCaseClosed, decision=last.decision or "-", invitation=invitation)
+    closed_at = time_view(last.at)
+    return _emit(
+        tx, case, ExternalCaseClosed, decision=last.decision or "-", invitation=invitation, closed_at=closed_at
+    )
 
 
 def emit_deleted(tx: Transaction, case: ExternalCase) -> None:

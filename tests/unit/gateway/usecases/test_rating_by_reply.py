@@ -53,6 +53,14 @@ def test_a_digit_rates_the_case_that_the_invitation_was_for(rpc, provider, body,
     assert (shown, sequence, payload) == (SHOWN, None, {"score": 2})
 
 
+def test_a_digit_rates_a_case_of_another_site_which_has_no_code(rpc):
+    rpc.answers["cases.list_standing"] = {NUMBER: {"status": "closed", "is_external": True}}
+    rpc.answers["cases.get_invited_encounters"] = SHOWN
+    reply(rpc, "tencent", TENCENT)
+    assert rpc.of("cases.get_invited_encounters") == [(NUMBER, WANG)]
+    assert rpc.of("rating.rate_encounter") == [(SHOWN, None, {"score": 2}, {})]
+
+
 def test_only_identity_receives_the_phone_number(rpc):
     reply(rpc, "tencent", TENCENT)
     assert {name for name, arguments, _ in rpc.calls if PHONE in str(arguments)} == {"identity.find_sender"}
