@@ -26,7 +26,7 @@ from gateway.server.app import ROUTE_INDEX
 MODULE: Final = Path("onehall", "departments", "api.py")
 COMMAND: Final = "python -m deploy.check.department_operations"
 
-TAGS: Final = frozenset({"subscriptions", "webhooks"})
+TAGS: Final = frozenset({"subscriptions", "webhooks", "external cases"})
 """OpenAPI tags. The client gets a method for every operation with one of these tags."""
 
 OTHERS: Final = frozenset(

@@ -1304,6 +1304,66 @@ class AnswerChanges(TypedDict):
     items: list[AnswerChange]
 
 
+class ReportedStep(TypedDict):
+    """A status that the case has reached."""
+
+    status: Literal[
+        "submitted",
+        "accepted",
+        "provisionally_accepted",
+        "correction_requested",
+        "suspended",
+        "not_accepted",
+        "withdrawn",
+        "lapsed",
+        "closed",
+    ]
+    at: str
+    """with an offset"""
+    decision: NotRequired[Literal["approved", "refused"] | None]
+    """exactly if the status is `closed`"""
+
+
+class CaseReport(TypedDict):
+    """The whole case, as it is now at your site."""
+
+    item: str
+    """the code of a service item of your department that names your client"""
+    sub: str
+    """the `sub` of the person's sign-in"""
+    version: int
+    """rises with each change of the case"""
+    url: str
+    """the case's page, with the origin of the item's URL"""
+    steps: list[ReportedStep]
+    """all so far, the oldest first"""
+    notified: NotRequired[bool]
+    """you have notified the person, so they get only a message in the inbox"""
+    rated: NotRequired[bool]
+    """you ask the person for a rating, so they get no invitation"""
+
+
+class ReportReceipt(TypedDict):
+    """What is stored after a report."""
+
+    number: str
+    """the number under which the person sees the case"""
+    version: int
+    status: Literal[
+        "submitted",
+        "accepted",
+        "provisionally_accepted",
+        "correction_requested",
+        "suspended",
+        "not_accepted",
+        "withdrawn",
+        "lapsed",
+        "closed",
+    ]
+    outcome: Literal["created", "updated", "unchanged"]
+    """`unchanged` if this or a newer version was reported before"""
+
+
 class StatedField(TypedDict):
     """Something that a result says: an answer of the applicant, or what the office has granted."""
 
@@ -2150,6 +2210,19 @@ class Api(Caller):
     def list_answer_changes(self, number: str, *, purpose: str | None = None) -> AnswerChanges:
         """Read the answers before and after each correction, the oldest first. Look at them before you decide."""
         return self.request("GET", f"/cases/{_part(number)}/answer-changes", query={"purpose": purpose})
+
+    def report_external_case(self, reference: str, body: CaseReport) -> ReportReceipt:
+        """Show a case of your site in the person's history. Send the whole case after each change, with your site's
+        own token. Retries and the order of requests do not matter, because an older `version` changes nothing.
+
+        The response is 403 for a new case without the person's consent, 409 for the same `version` with other
+        content, 410 for a case that was removed, and 429 past a rate limit."""
+        return self.request("PUT", f"/external-cases/{_part(reference)}", body)
+
+    def delete_external_case(self, reference: str) -> None:
+        """Remove a case that you have reported by mistake. Its reference cannot be used again. The response is the
+        same if there is no such case."""
+        return self.request("DELETE", f"/external-cases/{_part(reference)}")
 
     def download_result(
         self, number: str, *, lang: Literal["zh-Hans", "zh-Hant", "en"] | None = None, purpose: str | None = None

@@ -161,7 +161,8 @@ class OfficeObjects:
 
         # other objects are made at the same time, and the first of them that is a case names its applicant
         [filed] = wait_until("the citizen has a case", list_filed)
-        return {"subject": filed["applicant"], "id_number": str(PARTICULARS["citizen"].id_number)}
+        id_number = str(PARTICULARS["citizen"].id_number)
+        return {"subject": filed["applicant"], "id_number": id_number, "reference": str(uuid.uuid4())}
 
     def report(self) -> Parameters:
         """Make a citizen's report that asks why somebody has accessed their data."""

@@ -244,6 +244,10 @@ routes:
   POST /api/v1/guardianships/{mandate}/countersign: {names: mandate, may: "", sends: {ward_id_number: "1", guardian_name: x, proof: appointment}}
   DELETE /api/v1/guardianships/{mandate}: {names: mandate, may: ""}
 
+  # for a site's own token, which no caller here has. `tests/e2e/api/test_other_sites.py` has sites, and a person's token with their scope
+  PUT /api/v1/external-cases/{reference}: {names: person, may: "", sends: {item: elderly-card, sub: "{subject}"}}
+  DELETE /api/v1/external-cases/{reference}: {names: person, may: ""}
+
   # by a token that only the client has
   GET /oauth/register/{client_id}: {names: client}
   PUT /oauth/register/{client_id}: {names: client}

@@ -18,6 +18,12 @@ requests:
   start_enquiry: {type: social-insurance}
   issue_proof: {enquiry: 7d1c5b0e-3a52-4f6b-8e19-5c2a9d4b7f30, shows_values: true}
   add_reference: {reference: MZ-2026-00417}
+  report_external_case:
+    item: reader-card
+    sub: *account
+    version: 1
+    url: http://127.0.0.1:9556/?card=81
+    steps: [{status: submitted, at: "2026-11-24T09:30:00+08:00"}]
   act_on_case: {action: accept}
   add_case_note: {text: 已电话核实工作单位。}
   ask_applicant: {text: 您现在的住址是租住还是自有？}

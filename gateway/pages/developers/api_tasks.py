@@ -41,6 +41,7 @@ SECTIONS: Final = {
         Task("sources", r"\w+ /evidence/"),
         Task("texts", r"\w+ /standard-texts"),
         Task("archive", rf"get /archive|{_CASE}/package"),
+        Task("other-sites", r"\w+ /external-cases"),
     ),
     "events": (
         Task("subscriptions", r"\w+ /subscriptions(?!.*/(webhook|attempts|deliveries|secret))"),
@@ -69,6 +70,7 @@ _TITLES: Final = {
     "add_to_joint_case": "Upload a file to a joint case",
     "answer": "Answer a request for evidence",
     "declare": "Make declarations",
+    "delete_external_case": "Remove a reported case",
     "get_offset": "Get the offset of an upload",
     "get_settling": "Get the progress of dead letters",
     "get_rated_place": "Get the name of a rated place",
@@ -76,6 +78,7 @@ _TITLES: Final = {
     "list_requests": "List requests for evidence",
     "get_request": "Get a request for evidence",
     "record_check": "Record the check of a declaration",
+    "report_external_case": "Report a case",
     "send_test": "Send a test event",
     "verify": "Verify a certificate",
 }
