@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from chassis.db.database import Database
 from chassis.util import clock, yaml_files
-from cli.demo import offers, records, signing
+from cli.demo import library_card, offers, records, signing
 from cli.demo.ready_forms import confirm_forms
 from services.cases.catalogue import store
 from services.cases.catalogue.data_import.importer import ListReader
@@ -91,7 +91,7 @@ def seed_guides(database: Database) -> bool:
     codes = [each["code"] for each in sources if each.get("documents") and each.get("main_item") != _LEFT_CLOSED]
     _apply(database, publishing.plan_opening(database, [*codes, AUTOMATIC_CODE], online=True))
     copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
-    files = [*copies, offers.FILE, signing.FILE, *records.list_item_files()]
+    files = [*copies, offers.FILE, signing.FILE, *records.list_item_files(), *library_card.list_item_files()]
     _apply(database, replace(publishing.plan_files(database, files), max_bulletins=0))
     return True
 

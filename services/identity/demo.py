@@ -6,7 +6,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from chassis.config import demo_mode
-from onehall.contracts.actors import FILE_SCOPE, LEADER, TICKETS_SCOPE, WORK_SCOPE
+from onehall.contracts.actors import FILE_SCOPE, LEADER, REPORT_SCOPE, TICKETS_SCOPE, WORK_SCOPE
 from onehall.contracts.evidence import ANSWER_SCOPE
 from onehall.contracts.id_numbers import with_check_digit
 from services.identity.core import platform_clients
@@ -31,6 +31,8 @@ CASE_SYSTEM = "civil-affairs-system"
 """The client of a department's own case system, for whoever builds one (`onehall/departments/sample.py`)."""
 LIBRARY = "city-library"
 """The client of the demo's second site (`cli/local/fakes/library.py`)."""
+LIBRARY_DEPARTMENT = "civil-affairs"
+"""It has officers and a supervisor in the demo, so that somebody answers a bad rating of the library."""
 ORGANISATIONS = {"city-hospital": "市人民医院"}
 """Organisations outside government that answer requests for evidence in the demo. Each needs an agreement for this."""
 PARTNERS = {"city-bank": "市商业银行"}
@@ -130,7 +132,6 @@ def _clients(base_url: str, secret_hash: str) -> tuple[Client, ...]:
 
 
 def library(url: str, secret_hash: str) -> Client:
-    """The city runs its library itself, so nobody is asked for consent, and one press signs people in."""
     return Client(
         LIBRARY,
         "市图书馆",
@@ -138,9 +139,9 @@ def library(url: str, secret_hash: str) -> Client:
         SECRET_AUTH_METHODS,
         (f"{url}/callback",),
         (f"{url}/",),
-        grants=(AUTHORIZATION_CODE,),
-        scopes=("openid", "profile"),
-        first_party=True,
+        grants=(AUTHORIZATION_CODE, CLIENT_CREDENTIALS),
+        scopes=("openid", "profile", REPORT_SCOPE),
+        department=LIBRARY_DEPARTMENT,
         backchannel_logout_uri=f"{url}/backchannel-logout",
     )
 

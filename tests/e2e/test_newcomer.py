@@ -20,7 +20,7 @@ from tests.support.browsers.page_client import send_password
 from tests.support.checks.accessibility import require_no_violations
 from tests.support.checks.untranslated import Reading, is_untranslated, untranslated_in_page
 from tests.support.e2e.pages import base, browser, translate, visiting
-from tests.support.e2e.tour import Newcomer, play_tour, taking_tour
+from tests.support.e2e.tour import Newcomer, play_side_trip, play_tour, taking_tour
 from tests.support.servers.platforms import fresh
 
 __all__ = ("base", "browser")
@@ -128,6 +128,7 @@ def test_the_tour_works_and_stays_in_english(browser: Browser, base: str, platfo
         newcomer.tab.goto("/tour")
         play_tour(newcomer)
         verify_certificate(newcomer)
+        play_side_trip(newcomer)
 
     assert newcomer.untranslated == {}
 

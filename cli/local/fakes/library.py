@@ -1,16 +1,19 @@
 """The city library: a small website at which people sign in with their OneHall account, and sign out at both.
+If its client may report cases, it issues reader's cards, which appear in people's histories at OneHall.
 
-It imports nothing of OneHall, so you can copy it (docs/integrate/sign-in.md). It keeps its sessions in memory.
+It imports nothing of OneHall, so you can copy it (docs/integrate/sign-in.md, other-sites.md). It keeps its sessions and
+cards in memory.
 """
 
 from __future__ import annotations
 
 import os
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from html import escape
-from secrets import token_urlsafe
+from secrets import token_hex, token_urlsafe
 from typing import Any
-from urllib.parse import urlencode, urlsplit
+from urllib.parse import parse_qs, urlencode, urlsplit
 
 import requests
 from authlib.integrations.requests_client import OAuth2Session, OAuthError
@@ -21,14 +24,17 @@ from werkzeug import Request, Response, run_simple
 from werkzeug.utils import redirect
 
 LOGOUT_EVENT = "http://schemas.openid.net/event/backchannel-logout"
+REPORT_SCOPE = "cases:report"
+ITEM = "reader-card"
 PAGE = """<!doctype html><html lang="{language}"><meta charset="utf-8">
 <meta name="viewport" content="width=device-width"><title>{title}</title><style>
 body {{ font: 1.125rem/1.6 system-ui, sans-serif; margin: 0; padding: 12vh 1rem; background: #f4efe4; color: #2b2118 }}
 main {{ max-width: 28rem; margin: auto; padding: 1rem 2rem; background: #fff; border-top: 6px solid #7a3e1d }}
 button {{ font: inherit; padding: .6rem 1.2rem; border: 0; background: #7a3e1d; color: #fff; cursor: pointer }}
-</style><main><h1>{title}</h1><p>{text}</p>
-<form method="post" action="/{action}"><button>{button}</button></form>
+section {{ margin: 1.5rem 0; padding: 0 1rem 1rem; border: 1px solid #7a3e1d }}
+</style><main><h1>{title}</h1><p>{text}</p>{card}{form}
 <p><a href="{issuer}/">{back}</a></p></main></html>"""
+FORM = """<form method="post" action="/{action}"><button>{button}</button></form>"""
 WORDS = {
     "language": ("zh-Hans", "en"),
     "title": ("市图书馆", "City library"),
@@ -38,6 +44,17 @@ WORDS = {
     "hello": ("您好，<b>{name}</b>", "Hello, <b>{name}</b>"),
     "stranger": ("您还没有登录。", "You are not signed in."),
     "failed": ("登录未成功。", "The sign-in has failed."),
+    "card": ("读者证", "Reader's card"),
+    "no-card": ("凭读者证可以借阅图书。", "With a card you can borrow books."),
+    "applied": (
+        "申请 {reference} 已收到。在演示中，请您代替馆员发证。",
+        "We have your application {reference}. In the demo, you play the librarian, too.",
+    ),
+    "issued": ("读者证 {reference} 已发放。", "Your card {reference} has been issued."),
+    "apply": ("申请读者证", "Apply for a reader's card"),
+    "issue": ("发证", "Issue it"),
+    "history": ("在政务服务网查看此申请", "See the application at OneHall"),
+    "refused": ("政务服务网未接受本次报送。", "OneHall has refused the report."),
     "down": ("暂时连不上政务服务网。", "OneHall does not respond."),
 }
 
@@ -47,18 +64,34 @@ class Reader:
     name: str
     sid: str
     id_token: str
+    sub: str
+    has_consented: bool
+
+
+@dataclass
+class Card:
+    """An application for a reader's card. `number` is the one under which OneHall shows it."""
+
+    sub: str
+    reference: str = field(default_factory=lambda: f"R-{token_hex(4).upper()}")
+    applied_at: datetime = field(default_factory=lambda: datetime.now(UTC))
+    issued_at: datetime | None = None
+    number: str | None = None
 
 
 class Library:
     def __init__(self, url: str, issuer: str, client_id: str, secret: str) -> None:
         self.url, self.issuer, self.client_id, self.secret = url, issuer, client_id, secret
         self.readers: dict[str, Reader] = {}
+        self.cards: dict[str, Card] = {}
 
     def respond(self, request: Request) -> Response:
         routes = {
             ("GET", "/"): self.show_home,
             ("POST", "/sign-in"): self.sign_in,
             ("GET", "/callback"): self.finish_sign_in,
+            ("POST", "/apply"): self.apply_for_card,
+            ("POST", "/issue"): self.issue_card,
             ("POST", "/sign-out"): self.sign_out,
             ("POST", "/backchannel-logout"): self.on_logout,
         }
@@ -73,20 +106,28 @@ class Library:
     def show_home(self, request: Request) -> Response:
         # browsers send a cookie to all ports of a host, so ours have names of their own
         if "lang" in request.args:
-            return self.redirect_with_cookie("/", "library_language", request.args["lang"][:2])
-        reader = self.readers.get(request.cookies.get("library_session", ""))
+            query = urlencode({name: value for name, value in request.args.items() if name != "lang"})
+            return self.redirect_with_cookie(f"/?{query}".rstrip("?"), "library_language", request.args["lang"][:2])
+        # A link at OneHall asks for a sign-in (OpenID Connect Core, section 4). Our session may be somebody else's.
+        if request.args.get("iss") == self.issuer:
+            return self.sign_in(request)
+        reader = self.find_reader(request)
         if reader is None:
             return self.render(request, "stranger")
-        return self.render(request, "hello", "sign-out", reader.name)
+        card = self.describe_card(request, reader) if reader.has_consented else ""
+        return self.render(request, "hello", "sign-out", reader.name, card=card)
 
     def sign_in(self, request: Request) -> Response:
         state, verifier, endpoint = token_urlsafe(), token_urlsafe(48), self.discover("authorization_endpoint")
         with self.connect() as client:
             url, _ = client.create_authorization_url(endpoint, state, verifier)
-        return self.redirect_with_cookie(url, "library_sign_in", f"{state}.{verifier}")
+        # Only the card is taken from the target, so that no link can use the library to redirect to another site.
+        target = parse_qs(urlsplit(request.args.get("target_link_uri", "")).query)
+        reference = target.get("card", [""])[0]
+        return self.redirect_with_cookie(url, "library_sign_in", f"{state}.{verifier}.{reference}")
 
     def finish_sign_in(self, request: Request) -> Response:
-        state, _, verifier = request.cookies.get("library_sign_in", "").partition(".")
+        state, verifier, reference = request.cookies.get("library_sign_in", "..").split(".", 2)
         code = request.args.get("code")
         if not (code and state and request.args.get("state") == state and request.args.get("iss") == self.issuer):
             raise ValueError("the person has refused, or this browser has not begun the sign-in")
@@ -95,8 +136,68 @@ class Library:
             claims = self.verify(tokens["id_token"]).claims
             person = client.get(self.discover("userinfo_endpoint")).json()
         session = token_urlsafe()
-        self.readers[session] = Reader(person.get("name", claims["sub"]), claims["sid"], tokens["id_token"])
-        return self.redirect_with_cookie("/", "library_session", session)
+        name = person.get("name", claims["sub"])
+        has_consented = REPORT_SCOPE in tokens["scope"].split()
+        self.readers[session] = Reader(name, claims["sid"], tokens["id_token"], claims["sub"], has_consented)
+        path = f"/?card={reference}" if reference in self.cards else "/"
+        return self.redirect_with_cookie(path, "library_session", session)
+
+    def apply_for_card(self, request: Request) -> Response:
+        reader = self.find_reader(request)
+        if reader is None:
+            return redirect("/", 303)
+        card = self.find_card(request, reader)
+        if card is None or card.issued_at is not None:
+            card = Card(reader.sub)
+            self.cards[card.reference] = card
+        return self.report(request, card)
+
+    def issue_card(self, request: Request) -> Response:
+        reader = self.find_reader(request)
+        card = self.find_card(request, reader) if reader else None
+        if card is None:
+            return redirect("/", 303)
+        card.issued_at = card.issued_at or datetime.now(UTC)
+        return self.report(request, card)
+
+    def report(self, request: Request, card: Card) -> Response:
+        """Send the whole case with the library's own token. A real site retries in the background until it succeeds."""
+        steps = [{"status": "submitted", "at": card.applied_at.isoformat()}]
+        if card.issued_at is not None:
+            steps.append({"status": "closed", "decision": "approved", "at": card.issued_at.isoformat()})
+        url = f"{self.url}/?card={card.reference}"
+        case = {"item": ITEM, "sub": card.sub, "version": len(steps), "url": url, "steps": steps}
+        with self.connect() as client:
+            client.fetch_token(self.discover("token_endpoint"), grant_type="client_credentials", scope=REPORT_SCOPE)
+            response = client.put(f"{self.issuer}/api/v1/external-cases/{card.reference}", json=case)
+        if not response.ok:
+            return self.render(request, "refused", status=502)
+        card.number = response.json()["number"]
+        return redirect(url, 303)
+
+    def find_reader(self, request: Request) -> Reader | None:
+        return self.readers.get(request.cookies.get("library_session", ""))
+
+    def find_card(self, request: Request, reader: Reader) -> Card | None:
+        """Return the reader's card that the URL names, or else their newest."""
+        own = [card for card in list(self.cards.values()) if card.sub == reader.sub]
+        for card in own:
+            if card.reference == request.args.get("card"):
+                return card
+        return own[-1] if own else None
+
+    def describe_card(self, request: Request, reader: Reader) -> str:
+        words = translate(request)
+        card = self.find_card(request, reader)
+        text, action = words["no-card"], "apply"
+        if card is not None and card.issued_at is None:
+            text, action = words["applied"].format(reference=card.reference), "issue"
+        elif card is not None:
+            text = words["issued"].format(reference=card.reference)
+        if card is not None and card.number is not None:
+            text += f' <a href="{escape(self.issuer)}/cases/{escape(card.number)}">{words["history"]}</a>'
+        form = FORM.format(action=action, button=words[action])
+        return f"<section><h2>{words['card']}</h2><p>{text}</p>{form}</section>"
 
     def sign_out(self, request: Request) -> Response:
         reader = self.readers.pop(request.cookies.get("library_session", ""), None)
@@ -119,7 +220,7 @@ class Library:
         client = OAuth2Session(
             self.client_id,
             self.secret,
-            scope="openid profile",
+            scope=f"openid profile {REPORT_SCOPE}",
             redirect_uri=f"{self.url}/callback",
             code_challenge_method="S256",
             default_timeout=10,
@@ -156,13 +257,18 @@ class Library:
         return response
 
     def render(
-        self, request: Request, key: str, action: str = "sign-in", name: str = "", status: int = 200
+        self, request: Request, key: str, action: str = "sign-in", name: str = "", status: int = 200, card: str = ""
     ) -> Response:
-        is_chinese = (request.cookies.get("library_language") or request.accept_languages.best or "zh").startswith("zh")
-        words = {word: chinese if is_chinese else english for word, (chinese, english) in WORDS.items()}
+        words = translate(request)
         text = words[key].format(name=escape(name))
-        page = PAGE.format(text=text, action=action, button=words[action], issuer=escape(self.issuer), **words)
+        form = FORM.format(action=action, button=words[action])
+        page = PAGE.format(**words | {"text": text, "card": card, "form": form, "issuer": escape(self.issuer)})
         return Response(page, status, {"Cache-Control": "no-store"}, mimetype="text/html")
+
+
+def translate(request: Request) -> dict[str, str]:
+    is_chinese = (request.cookies.get("library_language") or request.accept_languages.best or "zh").startswith("zh")
+    return {word: chinese if is_chinese else english for word, (chinese, english) in WORDS.items()}
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.developers.markup import mark_code
 from gateway.pages.tour.sign_in import open_as
 from gateway.web.kiosk_redirects import page_at_kiosk
-from gateway.web.layout.tour_bar import APPLICANT, ID_NUMBER, find_stop, list_stops
+from gateway.web.layout.tour_bar import APPLICANT, ID_NUMBER, find_stop, list_side_trip, list_stops
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound
 
@@ -21,7 +21,9 @@ router = Router(prefix="/tour")
 async def show_tour(page: ThisPage) -> Response:
     _require_demo(page)
     is_finished = "finished" in page.request.query_params
-    return page.render("tour/tour.html", stops=list_stops(), is_finished=is_finished, mark_code=mark_code)
+    return page.render(
+        "tour/tour.html", stops=list_stops(), side_trip=list_side_trip(), is_finished=is_finished, mark_code=mark_code
+    )
 
 
 @router.post("")

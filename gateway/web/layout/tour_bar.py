@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Final
+from urllib.parse import urlencode
 
 from fastapi import Request
 
@@ -53,6 +54,8 @@ class Stop:
     command: str = ""
     get_site_url: Callable[[], str | None] | None = None
     """Finds the other site that the bar links to. Only a local platform runs these."""
+
+    signs_in_at_site: bool = False
 
     @property
     def has_task(self) -> bool:
@@ -101,13 +104,23 @@ _STOPS: Final = (
     Stop("rate", "rating", APPLICANT, f"/kiosk{_CASE}/rating", _RATE, done_at="/encounters/"),
     Stop("rectify", "rating", "supervisor", "/work/rectifications"),
     Stop("history", "history", APPLICANT, f"{_CASE}#history"),
-    Stop("library", "sign-on", APPLICANT, "/account/", get_site_url=demo_mode.get_library_url),
+    Stop("library", "sign-on", APPLICANT, "/account/", get_site_url=demo_mode.get_library_url, signs_in_at_site=True),
     Stop("record", "records", "owner", "/", _RECORD, done_at="/proofs/"),
     Stop("withdraw", "records", "owner", f"{_WITHDRAWAL}?anew=1", _WITHDRAW, done_at="/drafts/"),
     Stop("stop", "outage", "operator", _PLATFORM, command="stop broker"),
     Stop("file", "outage", APPLICANT, "/items/volunteer/apply", _FILE, done_at="submitted"),
     Stop("start", "outage", "operator", _PLATFORM, command="start broker"),
 )
+_READER_CARD: Final = "/items/reader-card"
+_CARD: Final = (
+    Instruction("card", _READER_CARD, ("main a[href*='iss=']",)),
+    Instruction("card-consent", "/oauth/authorize", ("button[value=allow]",)),
+)
+_SIDE_TRIP: Final = (
+    Stop("card", "other-site", APPLICANT, _READER_CARD, _CARD, done_at="/cases/"),
+    Stop("card-history", "other-site", APPLICANT, "/cases"),
+)
+"""The overview and the last page offer these stops, so that the tour itself stays within ten minutes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,7 +131,15 @@ class TourBar:
     query: str
     number: str
     """Of the tour's case. It is empty until a stop has opened the case."""
+    issuer: str
     id_number: str = ID_NUMBER
+
+    def build_site_link(self, language: str) -> str:
+        query = {"lang": language}
+        if self.stop.signs_in_at_site:
+            query["iss"] = self.issuer
+        site = self.stop.get_site_url() if self.stop.get_site_url else ""
+        return f"{site}/?{urlencode(query)}"
 
     @property
     def instruction(self) -> Instruction | None:
@@ -163,8 +184,12 @@ def list_stops() -> list[Stop]:
     return [stop for stop in stops if stop.topic != "records" or city.current().has_records]
 
 
+def list_side_trip() -> list[Stop]:
+    return list(_SIDE_TRIP) if demo_mode.get_library_url() else []
+
+
 def find_stop(name: str) -> Stop | None:
-    return next((stop for stop in list_stops() if stop.name == name), None)
+    return next((stop for stop in (*list_stops(), *list_side_trip()) if stop.name == name), None)
 
 
 def find_tour_bar(request: Request) -> TourBar | None:
@@ -175,6 +200,6 @@ def find_tour_bar(request: Request) -> TourBar | None:
     stop = find_stop(name)
     if stop is None:
         return None
-    return TourBar(
-        list_stops(), stop, request.url.path, request.url.query, state.cookies.read(request, TOUR_CASE) or ""
-    )
+    stops = list_side_trip() if stop in _SIDE_TRIP else list_stops()
+    number = state.cookies.read(request, TOUR_CASE) or ""
+    return TourBar(stops, stop, request.url.path, request.url.query, number, state.settings.base_url)

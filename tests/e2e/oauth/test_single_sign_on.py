@@ -25,14 +25,15 @@ def test_the_second_client_asks_no_password(base):
     assert "code=" in response.headers["Location"]
 
 
-def test_the_demo_links_to_a_second_site_where_one_press_signs_in_and_out(base, platform):
+def test_the_demo_links_to_a_second_site_that_signs_in_and_out_without_a_password(base, platform):
     library = platform.environment["ONEHALL_DEMO_LIBRARY_URL"]
     with httpx2.Client(base_url=base, follow_redirects=True) as browser:
         login = browser.get("/login/start")
         assert f'href="{library}/"' in login.text
         browser.post(login.url, data={"username": "citizen2", "password": "onehall-demo"})
         assert f'href="{library}/"' in browser.get("/").text
-        assert "林雨桐" in browser.post(f"{library}/sign-in").text
+        consent = browser.post(f"{library}/sign-in")
+        assert "林雨桐" in browser.post(consent.url, data={"decision": "allow"}).text
         assert browser.get(f"{library}/callback", params={"code": "x", "state": "y", "iss": base}).status_code == 400
         assert browser.post(f"{library}/backchannel-logout", data={"logout_token": "x"}).status_code == 400
         assert browser.post(f"{library}/sign-out").url == f"{library}/"

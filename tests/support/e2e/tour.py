@@ -111,7 +111,7 @@ def play_tour(newcomer: Newcomer, run_command: Callable[[str], object] = lambda 
 
     newcomer.go_on("library")
     with newcomer.at_other_site() as library:
-        newcomer.press("Sign in", library)
+        newcomer.press("Allow", library)
         expect(library.get_by_text("Hello, 陈晓明")).to_be_visible()
 
     newcomer.go_on("record")
@@ -133,6 +133,21 @@ def play_tour(newcomer: Newcomer, run_command: Callable[[str], object] = lambda 
     assert newcomer.presses <= MAX_PRESSES
     assert len(newcomer.other_tabs) == 2, "the messages and the library"
     return number
+
+
+def play_side_trip(newcomer: Newcomer) -> None:
+    """Get a reader's card at the library, and find it in the history. `play_tour` has given the consent."""
+    tab = newcomer.tab
+    newcomer.jump_to("card")
+    newcomer.follow(newcomer.expect_marked("City library"))
+    for words in ("Apply for a reader's card", "Issue it"):
+        newcomer.follow(tab.get_by_role("button", name=words))
+    newcomer.follow(tab.get_by_role("link", name="See the application"))
+    newcomer.expect_done()
+    expect(tab.locator("main")).to_contain_text("reported by City library")
+    newcomer.go_on("card-history")
+    expect(tab.locator("main")).to_contain_text("Library reader's card")
+    newcomer.follow(newcomer.bar.get_by_role("button", name="Finish"))
 
 
 @contextmanager
