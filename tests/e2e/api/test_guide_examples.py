@@ -13,11 +13,14 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from urllib.parse import parse_qs, urlsplit
 
+import httpx2
 import pytest
 from PIL import Image
 from pypdf import PdfReader
 
+from cli.demo.oidc_client import authorize
 from cli.local.health_check import accepts
 from cli.local.platform import Platform
 from cli.local.state import ROOT
@@ -25,6 +28,7 @@ from gateway.printing.specimens import draw_portrait
 from services.identity.demo import CASE_SYSTEM, PARTICULARS
 from tests.harness.variants import long
 from tests.support.browsers.page_client import browsing
+from tests.support.e2e.catalogue import wait_for_publication
 from tests.support.factories.demo_users import department
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.command_line import call_command, run_command
@@ -91,6 +95,37 @@ def test_the_first_example_of_finding_cases_lists_them(run_first_example: RunFir
 def test_the_first_example_of_results_saves_a_pdf(run_first_example: RunFirstExample, tmp_path: Path) -> None:
     assert run_first_example("api/results") == ""
     assert (tmp_path / "result.pdf").read_bytes().startswith(b"%PDF-")
+
+
+def test_whoever_follows_the_guide_for_other_sites_reports_a_case(platform: Platform, tmp_path: Path) -> None:
+    page, base = "docs/integrate/other-sites.md", platform.environment["ONEHALL_BASE_URL"]
+    assert read_blocks(page, "sh|python") == read_blocks("docs/zh-Hans/integrate/other-sites.md", "sh|python")
+    (tmp_path / "report.py").write_text(read_blocks(page, "python")[0])
+    script = "".join(read_blocks(page, "sh")).replace(BASE_URL_LINE, f"HALL={base}")
+    with (
+        httpx2.Client(base_url=base, follow_redirects=False) as browser,
+        subprocess.Popen(
+            ["sh", "-ec", script],
+            env=shell_environment(platform),
+            cwd=tmp_path,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        ) as shell,
+    ):
+        assert shell.stdout is not None
+        url = next(line.strip() for line in shell.stdout if "/oauth/authorize" in line)
+        try:
+            wait_for_publication(platform, "museum-pass")
+            callback = authorize(browser, url, "http://127.0.0.1:9557/callback", "citizen", "onehall-demo")
+            printed, _ = shell.communicate(parse_qs(urlsplit(callback).query)["code"][0] + "\n", SLOW)
+            created, updated = printed.splitlines()
+            assert (json.loads(created)["outcome"], updated) == ("created", "updated closed")
+            listed = browser.get("/cases", follow_redirects=True).text
+            assert f"/cases/{json.loads(created)['number']}" in listed
+            assert "市博物馆" in listed
+        finally:
+            run_command(platform.environment, "catalogue", "withdraw", "museum-pass")
 
 
 def test_whoever_follows_the_guide_to_webhooks_receives_an_event(platform: Platform, tmp_path: Path) -> None:
@@ -228,12 +263,9 @@ def run_example(platform: Platform, example: str, folder: Path) -> str:
 def run_shell(platform: Platform, script: str, folder: Path, stderr: int = subprocess.STDOUT) -> str:
     """Run a script in this folder, in a shell that has no terminal and knows only where the local run keeps its state.
     Return what it prints. If standard error has a pipe of its own, it must stay empty."""
-    own = {name: value for name, value in os.environ.items() if not name.startswith("ONEHALL_")}
-    own["ONEHALL_STATE"] = str(platform.state.folder.absolute())
-    own["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     done = subprocess.run(
         ["sh", "-ec", script],
-        env=own,
+        env=shell_environment(platform),
         cwd=folder,
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
@@ -244,6 +276,13 @@ def run_shell(platform: Platform, script: str, folder: Path, stderr: int = subpr
     )
     assert (done.returncode, done.stderr or "") == (0, ""), done.stdout
     return done.stdout
+
+
+def shell_environment(platform: Platform) -> dict[str, str]:
+    own = {name: value for name, value in os.environ.items() if not name.startswith("ONEHALL_")}
+    own["ONEHALL_STATE"] = str(platform.state.folder.absolute())
+    own["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
+    return own
 
 
 def examples(page: str) -> list[str]:
