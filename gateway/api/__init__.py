@@ -11,6 +11,7 @@ from gateway.api.cases import (
     export,
     external_cases,
     notification_status,
+    own_external_cases,
     person_search,
     progress,
     references,
@@ -35,6 +36,7 @@ ROUTERS = tuple(
     for part in (
         service_items,
         cases,
+        own_external_cases,
         assignments,
         person_search,
         export,

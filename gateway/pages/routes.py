@@ -46,6 +46,7 @@ from gateway.pages.cases import (
     case_lists,
     corrections,
     detail,
+    external_cases,
     joint_case,
     live_updates,
     move_or_delete_file,
@@ -179,7 +180,8 @@ from gateway.web import download_fallback
 ROUTERS: list[tuple[APIRouter, str]] = []
 """The routers of all pages, each with the path prefix of its routes."""
 
-OF_CASES = (detail, case_actions, corrections, move_or_delete_file, step_page, applicant_questions)
+# `external_cases` comes before `detail`, whose `{number}` would match the path of its list
+OF_CASES = (external_cases, detail, case_actions, corrections, move_or_delete_file, step_page, applicant_questions)
 FILING = (begin, quick_filing, task_list, autosave, questions, row_import, documents, review)
 
 

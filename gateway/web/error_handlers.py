@@ -39,6 +39,7 @@ from gateway.web.problems import (
 from gateway.web.redirects import came_from, local_path, page_of
 from gateway.web.state import get_state
 from onehall.contracts.errors import (
+    EXTERNAL_CASE,
     ONLY_RESULT,
     OUTSIDE_MANDATE,
     VERIFIED_IDENTITY,
@@ -61,6 +62,9 @@ more than these."""
 
 _FILED = {"case": "cases", "joint case": "joint"}
 """What a draft becomes when it is filed, and the first part of the path at which the page of this case is."""
+
+_CASE_PAGES: dict[tuple[object, ...], str] = {(ONLY_RESULT,): "result", (EXTERNAL_CASE,): "external"}
+"""The page that the visitor can open instead of a case's own, by the last argument of `NotFound`."""
 
 _WRONG_ACCOUNT_PROBLEMS = (PROBLEM_OF_ERROR[NotFound], PROBLEM_OF_ERROR[NotPermitted], problems.OWN_CASE)
 """The problems that people get when they open something that belongs to somebody else. The page for these problems also
@@ -180,8 +184,9 @@ async def on_error(request: Request, error: Exception) -> Response:
         return (page or Page(request, None)).render(
             "shared/errors/draft_gone.html", status=404, others=_switch_account_url(page)
         )
-    if isinstance(error, NotFound) and error.args[2:] == (ONLY_RESULT,) and wants_page(request):
-        return RedirectResponse(f"{channel.base}/cases/{error.args[1]}/result", 303)
+    if isinstance(error, NotFound) and error.args[2:] in _CASE_PAGES and wants_page(request):
+        path = f"{channel.base}/cases/{error.args[1]}/{_CASE_PAGES[error.args[2:]]}"
+        return RedirectResponse(f"{path}?{request.url.query}".removesuffix("?"), 303)
     if isinstance(error, ItemNotOnline) and wants_page(request) and (shown := await _withdrawn(request, error.args[0])):
         return shown
     if wants_page(request):

@@ -86,6 +86,9 @@ DEREGISTERED = "deregistered"
 ONLY_RESULT = "only-result"
 """The third argument of `NotFound` for a case: the caller holds its certificate, and may open only that."""
 
+EXTERNAL_CASE = "external-case"
+"""The third argument of `NotFound` for a case: another site has reported it, and the caller may read that report."""
+
 OUTSIDE_MANDATE = "mandate"
 """An argument of `NotPermitted`, followed by the item: the agent needs a mandate that covers it."""
 

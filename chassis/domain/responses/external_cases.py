@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Annotated, Literal, NotRequired, TypedDict
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 type ReportOutcome = Literal["created", "updated", "unchanged"]
 
@@ -78,6 +78,14 @@ class ExternalCaseView(ExternalCaseRow):
     is_applicant: bool
     """whether the reader is the applicant, or acts for them"""
     can_remove: bool
+
+
+class ExternalCaseFile(TypedDict):
+    """What the page of an external case shows."""
+
+    case: ExternalCaseView
+    rateable: dict[str, Any] | None
+    """the response of `get_encounters`, if the reader may rate the case"""
 
 
 class ExternalCaseList(TypedDict):

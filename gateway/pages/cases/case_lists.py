@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Sequence
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
@@ -13,6 +13,7 @@ from fastapi import Depends, Query
 from starlette.responses import RedirectResponse, Response, StreamingResponse
 
 from chassis.domain.responses.cases import CaseList, CaseRow, FirstCases
+from chassis.domain.responses.external_cases import ExternalCaseRow
 from chassis.formats.spreadsheets.csv_writer import MEDIA_TYPE
 from chassis.formats.xlsx import workbooks
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
@@ -29,11 +30,12 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts import typed
 from onehall.contracts.actors import CHANNELS
-from onehall.contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput, NotFound
 
 router = Router(prefix="/cases")
 
 PAGE_SIZE: Final = 20
+_MAX_EXTERNAL: Final = 5
 EMPTY: Final[CaseList] = {"items": [], "next": None}
 
 # in the order of the menu; `approved` and `refused` are for closed cases
@@ -83,7 +85,22 @@ async def list_cases(page: ThisPage, filters: PageFilters, cursor: Cursor = None
         found, status = EMPTY, 422
     shown: dict[str, Any] = {"cases": found, "groups": groups_of(found["items"]), "asked": filters, "faults": errors}
     shown["found"] = _finding(page, filters["found"]) if "found" in filters and not errors else None
+    shown["external"] = []
+    if not (found["items"] or errors or is_staff(page)):
+        shown["external"] = await _find_external(page, filters)
     return page.render("cases/cases.html", status, **shown, **_choices(page))
+
+
+async def _find_external(page: Page, filters: CaseFilters) -> Sequence[ExternalCaseRow]:
+    """Filters do not cover what other sites have reported. So a search without a result offers those cases: the one
+    whose number was typed, or else the last changed."""
+    number = typed.case_number(filters.get("q", ""))
+    if not typed.is_case_number(number):
+        return (await page.call(cases.list_external_cases, None, _MAX_EXTERNAL))["items"]
+    try:
+        return [await page.call(cases.get_external_case, number)]
+    except NotFound:
+        return []
 
 
 @router.post("")
@@ -116,6 +133,7 @@ async def _show_by_state(page: Page, ready_page: int) -> Response:
         of_family=family_todos.describe(page, own.get("family", ())),
         under_way=under_way | {"groups": groups_of(under_way["items"])},
         done=done | {"groups": _group_done(done, waiting)},
+        external=own.get("external"),
         next_ready_page=ready_page + 1 if own.get("has_more_ready") else None,
         asked={},
         faults={},

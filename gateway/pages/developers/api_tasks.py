@@ -31,7 +31,11 @@ SECTIONS: Final = {
         Task("drafts", r"\w+ /drafts(?!.*/documents|.*/print)"),
         Task("documents", r".*/documents|.*/forms/.*/print|\w+ /uploads"),
         Task("evidence", rf"{_CASE}/(evidence|declarations|confirmations)|get /evidence$"),
-        Task("follow", rf"get /(cases$|progress)|{_CASE}(/history|/progress)?$|\w+ /cases/(search|export)"),
+        Task(
+            "follow",
+            rf"get /(cases$|external-cases$|progress)|{_CASE}(/history|/progress|/external)?$"
+            r"|\w+ /cases/(search|export)",
+        ),
         Task("results", rf"{_CASE}/(result|notices)|get /(certificates|verify)"),
         Task("records", r"\w+ /(enquiries|proofs)"),
     ),

@@ -27,6 +27,8 @@ _CASE_AREAS: Final = ("/cases/", "/documents/")
 _AS_APPLICANT: Final = (
     "cases/case.html",
     "cases/my_cases.html",
+    "cases/external_case.html",
+    "cases/external_cases.html",
     "cases/correct.html",
     "cases/correct_row.html",
     "filing/second_attempt.html",

@@ -18,6 +18,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts
 from onehall.contracts.errors import (
     ELSEWHERE,
+    EXTERNAL_CASE,
     ONLY_RESULT,
     OTHER_HALL,
     OWN_CASE,
@@ -27,7 +28,14 @@ from onehall.contracts.errors import (
     UnreadableForm,
 )
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
-from services.cases.casework import earlier_cases, joint_case_file, offer_views, result_draft, second_attempts
+from services.cases.casework import (
+    earlier_cases,
+    external_case_file,
+    joint_case_file,
+    offer_views,
+    result_draft,
+    second_attempts,
+)
 from services.cases.casework.action_handlers import list_offered_actions
 from services.cases.casework.action_options import load_options
 from services.cases.casework.applicant_contact.queries import call_view
@@ -224,6 +232,8 @@ def get_case_file(
     if loaded is None:
         if joint_case_file.is_visible(tx, number):
             raise NotFound("case", number, "joint case", number)
+        if external_case_file.is_visible(tx, number):
+            raise NotFound("case", number, EXTERNAL_CASE)
         raise NotFound("case", number)
     found, history = loaded
     if tells and not roles.roles_of(tx.actor, found.case):

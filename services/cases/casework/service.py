@@ -15,7 +15,13 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events.rectifications import HISTORY_OF
-from services.cases.casework import case_file, one_step_decision, rating_event_handler, rectification_event_handler
+from services.cases.casework import (
+    case_file,
+    external_case_file,
+    one_step_decision,
+    rating_event_handler,
+    rectification_event_handler,
+)
 from services.cases.casework.applicant_contact import commands as contact_commands
 from services.cases.casework.applicant_contact.service import ApplicantContactEntrypoints
 from services.cases.casework.applicant_questions import commands as applicant_questions
@@ -63,6 +69,7 @@ class CaseworkEntrypoints(
             return self._with_code(tx, case_file.get_case(tx, number, purpose))
 
     get_history = rpc_in_transaction(case_file.get_history)
+    get_external_case_file = rpc_in_transaction(external_case_file.get_file)
     get_version = rpc_in_transaction(case_file.get_version)
 
     @rpc

@@ -354,6 +354,7 @@ DEFAULTS: dict[str, Any] = {
     "identity.get_id_number": ID_NUMBER,
     "identity.get_known_facts": {},
     "identity.get_security": {"has_password": True},
+    "cases.list_external_cases": {"items": [], "next": None},
     "cases.list_drafts": {"items": [], "next": None},
     "cases.list_earlier_files": {},
     "cases.list_declined_offers": [],

@@ -13,6 +13,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import clerk_reach
 from services.cases.core import store as case_store
 from services.cases.core.duplicate_claims.queries import find_repeated
+from services.cases.core.external_cases import queries as external_cases
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import due_view, promise_view
 from services.cases.documents.attachments.domain import printed_in
@@ -42,8 +43,10 @@ ANSWER: Final = "answer"
 """The next step if an office has asked the person a question."""
 WAIT: Final = "wait"
 GO_ON: Final = "draft"
+EXTERNAL: Final = "external"
+"""Another site handles the case, so the clerk can only show its report."""
 
-_ORDER: Final = (DELIVER, PRINT, TAKE, CORRECT, ANSWER, PHOTO, ACCEPT, OFFER, GO_ON, WAIT)
+_ORDER: Final = (DELIVER, PRINT, TAKE, CORRECT, ANSWER, PHOTO, ACCEPT, OFFER, GO_ON, WAIT, EXTERNAL)
 
 MAX_UNDER_WAY: Final = 20
 
@@ -79,6 +82,7 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
         *_awaited(here, awaited, checklists),
         *_under_way(here, under_way, checklists),
         *({**todo, "next": todo["kind"]} for todo in unfiled if not todo.get("is_withdrawn")),
+        *({**row, "next": EXTERNAL} for row in external_cases.list_open(tx, MAX_UNDER_WAY)),
     ]
     entries = [{"named": named.get(each.get("number"))} | each for each in entries]
     return sorted(entries, key=lambda each: _ORDER.index(TAKE if "step" in each else each["next"]))

@@ -17,6 +17,7 @@ from services.cases.rules.case_number import is_case_number
 _TARGETS: Final = """
     SELECT applicant, item, number, joint, joint_item FROM cases WHERE number = ANY (:numbers)
     UNION ALL SELECT applicant, item, number, NULL, NULL FROM joint_cases WHERE number = ANY (:numbers)
+    UNION ALL SELECT applicant, item, number, NULL, NULL FROM external_cases WHERE number = ANY (:numbers)
 """
 _BY_ID: Final = {
     # the link to a filed draft leads to its case
@@ -63,7 +64,7 @@ def get_link_mandate(tx: Transaction, kind: str, key: str, mandates: Mapping[str
 
 
 def get_mandate_targets(tx: Transaction, numbers: list[str]) -> dict[str, dict[str, Any]]:
-    """Return the `Target` of each case and joint case. This is for the client that notifies agents."""
+    """Return the `Target` of each case, joint case and external case, for the client that notifies agents."""
     if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
         raise NotPermitted("get_mandate_targets")
     rows = tx.session.execute(text(_TARGETS), {"numbers": [number for number in numbers if is_case_number(number)]})
