@@ -40,6 +40,7 @@ objects:
   certificate: citizen
   document: applicant clerk department
   joint-case: citizen counter clerk department
+  external-case: citizen counter
   draft: applicant
   booking: applicant clerk
   document-of-draft: applicant
@@ -147,6 +148,7 @@ routes:
   POST /api/v1/cases/{number}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
   PUT /api/v1/cases/{number}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
 
+  GET /api/v1/cases/{number}/external: {names: external-case}
   GET /api/v1/joint-cases/{number}: {names: joint-case}
   POST /api/v1/joint-cases/{number}/actions: {names: joint-case, may: citizen counter, sends: {action: correct, part: x, form: {}}}
   GET /api/v1/joint-cases/{number}/documents: {names: joint-case, may: citizen counter}
@@ -353,6 +355,9 @@ routes:
   POST /kiosk/print/notices/{number}/{sequence}: {names: case-notice, may: ""}
   POST /kiosk/print/receipts/{number}: {names: case, may: ""}
 
+  GET /cases/{number}/external: {names: external-case}
+  GET /cases/{number}/external/remove: {names: external-case, may: citizen}
+  POST /cases/{number}/external/remove: {names: external-case, may: citizen, sends: {sure: x}}
   GET /joint/{number}: {names: joint-case}
   POST /joint/{number}/withdraw: {names: joint-case, may: citizen counter, sends: {part: x}}
   GET /joint/{number}/parts/{part}/correct: {names: joint-case, may: citizen counter}

@@ -30,6 +30,7 @@ from tests.journeys.personal_data import Audit
 from tests.journeys.public_answers import CorrectedAnswer, return_and_approve_bulletin
 from tests.journeys.records import connect_register
 from tests.journeys.reorganisation import Reorganisation
+from tests.journeys.reported_cases import ReportedCase
 from tests.journeys.second_site import CLIENT_PAGE, add_library
 from tests.journeys.signed_decisions import SignedDecisions
 from tests.journeys.stated_subject import StatedSubject
@@ -294,6 +295,14 @@ def test_a_case_goes_on_after_the_wait_of_a_recovery(city):
 @pytest.mark.parametrize("is_of_company", [False, True], ids=["person", "company"])
 def test_a_bad_rating_reaches_the_department_and_its_answer_the_author(city, is_of_company):
     BadRating(city, is_of_company=is_of_company).travel()
+
+
+def test_a_case_of_another_site_is_followed_in_every_channel_and_rated(city):
+    story = ReportedCase(city)
+    story.apply()
+    story.be_asked_for_more()
+    story.get_result_and_rate()
+    story.remove()
 
 
 def test_a_resident_rates_a_care_home_that_an_officer_has_imported(city):

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from chassis.domain.working_days import day_of
 from tests.journeys.browser import Api, Browser, DeadEnd, Form, Page, Upload, translate
 from tests.journeys.catalogue import ABSENCE, ID_CARD
-from tests.journeys.city import HALL
+from tests.journeys.city import HALL, City
 from tests.journeys.duties import describe_duty
 from tests.journeys.model import Agent, Journey, Person
 from tests.journeys.possible import Attempt, Entry, check_attempt, follow_link, reach_form
@@ -317,11 +317,7 @@ class Kiosk(Pages):
     shows_progress_code = False
 
     def sign_in(self, journey: Journey, agent: Agent) -> Browser:
-        kiosk = Browser(journey.city.site)
-        code = _search(r"[B-Z]{4}-[B-Z]{4}", kiosk.post("/kiosk/start"))[0]
-        journey.city.browser(agent.person).post("/device", {"user_code": code, "decision": "allow"}).require_ok()
-        kiosk.open("/kiosk/wait")
-        return kiosk
+        return sign_in_at_kiosk(journey.city, agent.person)
 
     def turn_page(self, application: Application, page: Page) -> Page:
         browser = application.browser
@@ -359,6 +355,14 @@ class Kiosk(Pages):
 
     def book(self, journey: Journey, agent: Agent) -> str:
         return WEB.book(journey, agent)
+
+
+def sign_in_at_kiosk(city: City, person: Person) -> Browser:
+    kiosk = Browser(city.site)
+    code = _search(r"[B-Z]{4}-[B-Z]{4}", kiosk.post("/kiosk/start"))[0]
+    city.browser(person).post("/device", {"user_code": code, "decision": "allow"}).require_ok()
+    kiosk.open("/kiosk/wait")
+    return kiosk
 
 
 def read_progress_code(page: Page) -> str:

@@ -197,10 +197,7 @@ async def _closing(page: Page, error: str = "") -> Response:
         if each["number"] not in numbers
     ]
     of_companies = company_todos.describe(memberships, own.get("companies"), "")
-    certificates = own.get("certificates", [])
-    return await _closing_page(
-        page, error, waiting + under_way, certificates, of_companies, has_external="external" in own
-    )
+    return await _closing_page(page, error, waiting + under_way, own.get("certificates", []), of_companies)
 
 
 async def _closing_page(
@@ -209,15 +206,12 @@ async def _closing_page(
     open_items: list[dict[str, Any]] | None,
     certificates: Sequence[HeldCertificate] | None,
     of_companies: company_todos.CompanyTodos,
-    *,
-    has_external: bool = False,
 ) -> Response:
     return page.render(
         "account/close_account.html",
         status=422 if error else 200,
         fault=error,
         open_items=open_items,
-        has_external=has_external,
         certificates=certificates,
         of_companies=of_companies,
         is_staff=bool(page.signed_in.actor.roles),

@@ -26,6 +26,7 @@ from tests.access_matrix.callers import CONCURRENCY, OF_STRANGER, PEOPLE, Caller
 from tests.access_matrix.calls import SIGN_IN, Attempt, Calls
 from tests.access_matrix.company import company, company_rows
 from tests.access_matrix.department_objects import FORM_ITEM, OfficeObjects
+from tests.access_matrix.external_case_objects import ExternalCaseObjects
 from tests.access_matrix.membership_objects import MembershipObjects
 from tests.access_matrix.objects import Objects
 from tests.access_matrix.partner_objects import PartnerObjects
@@ -84,6 +85,7 @@ def objects(
         listening(webhook_ca) as endpoint,
         closing(of_person) as of_citizen,
         services_with_form(onehall, platform, FORM_ITEM),
+        closing(ExternalCaseObjects(issuer, onehall)) as of_site,
     ):
         of_partner = PartnerObjects(everybody["partner"])
         yield Objects(
@@ -91,6 +93,7 @@ def objects(
             MembershipObjects(everybody),
             BookingObjects(everybody["citizen"]),
             of_partner,
+            of_site,
             RecordObjects(issuer),
             OfficeObjects(everybody, endpoint.url, register),
         )

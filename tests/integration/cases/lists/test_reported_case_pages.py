@@ -3,6 +3,7 @@
 import re
 import uuid
 from datetime import timedelta
+from functools import partial
 from html import unescape
 from urllib.parse import parse_qs, urlsplit
 
@@ -62,7 +63,7 @@ class Applicant:
             rpc.answers.pop(f"cases.{name}", None)
         client = make_gateway_client(rpc)
         client.cookies.set(f"onehall_{channel}", "s-1")
-        client.headers.update(HEADERS)
+        client.request = partial(client.request, headers=HEADERS)
         return client
 
     def open_as_agent(self, item=ITEM):
@@ -139,8 +140,8 @@ def test_others_cannot_tell_the_case_from_an_unknown_one(applicant, replica):
     number = applicant.report()
     mandates = {"identity.list_mandates": {"received": []}}
     others = [Applicant(replica).open(answers=mandates), applicant.open_as_agent("elderly-card")]
-    for role in ("officer", "clerk"):
-        others.append(Applicant(replica).open(answers=mandates, roles=[role], department=DEPARTMENT))
+    others.append(Applicant(replica).open(answers=mandates, roles=["officer"], department=DEPARTMENT))
+    others.append(Applicant(replica).open(answers=mandates, roles=["clerk"], department=DEPARTMENT))
     for client in others:
         for path in ("", "/external", "/external/remove"):
             assert client.get(f"/cases/{number}{path}").status_code == 404
@@ -213,13 +214,6 @@ def test_a_search_without_a_result_offers_reported_cases(applicant):
 def test_the_progress_page_does_not_know_a_reported_case(applicant):
     response = applicant.open().post("/progress", data={"number": applicant.report(), "code": "abcd-efgh-jkmn"})
     assert response.status_code == 404
-
-
-def test_the_page_for_closing_an_account_says_what_becomes_of_reported_cases(applicant):
-    answers = {"rating.list_messages": {"items": [], "next": None}}
-    assert "continue at their sites" not in read(applicant.open(answers=answers), "/account/close")
-    applicant.report()
-    assert "continue at their sites" in read(applicant.open(answers=answers), "/account/close")
 
 
 def test_the_api_gives_a_client_the_case_without_its_url(applicant):
