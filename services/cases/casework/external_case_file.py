@@ -19,4 +19,4 @@ def get_file(tx: Transaction, number: str) -> ExternalCaseFile:
 def is_visible(tx: Transaction, number: str) -> bool:
     """Return whether the number is that of an external case which the actor may read. This logs no access."""
     case = store.load(tx, number) if is_case_number(number) else None
-    return case is not None and access.can_read(tx, case)
+    return case is not None and access.can_read(tx.actor, case)
