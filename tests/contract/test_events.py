@@ -106,6 +106,7 @@ EXAMPLE = {
     "rectification": "k7mn-p3xq-9rtw",
     "place": "w2pn-4xhd-k7mq",
     "task": "to-verify",
+    "reviewer": "supervision",
     "site": "tax.example",
     "status": "closed",
     "invitation": "wanted",

@@ -71,13 +71,21 @@ class RectificationSettled(RectificationEvent):
     type = "rectification.settled"
 
 
-class RectificationAppealed(RectificationEvent):
+@dataclass(frozen=True, slots=True)
+class ReviewEvent(RectificationEvent):
+    """A step that leads to a review. `reviewer` is the reviewing department, or `-` if there is none or the event does
+    not record it."""
+
+    reviewer: str = "-"
+
+
+class RectificationAppealed(ReviewEvent):
     """The department says that a bad rating is unfounded or malicious. Another department reviews this."""
 
     type = "rectification.appealed"
 
 
-class RectificationDisputed(RectificationEvent):
+class RectificationDisputed(ReviewEvent):
     """The citizen says that things are still not right after their bad rating."""
 
     type = "rectification.disputed"

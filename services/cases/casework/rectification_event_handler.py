@@ -5,7 +5,7 @@ from __future__ import annotations
 from onehall.contracts.actors import STAFF_ROLES, SYSTEM_SUBJECT, Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import RectificationClosed, RectificationEvent, RectificationOpened
-from onehall.contracts.events.rectifications import HISTORY_OF
+from onehall.contracts.events.rectifications import HISTORY_OF, ReviewEvent
 from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.core import store
 from services.cases.core.external_cases import store as external_cases
@@ -21,6 +21,8 @@ def handle_rectification(tx: Transaction, envelope: Envelope) -> None:
     locked = store.lock_case(tx.session, step.number)
     if locked is None and external_cases.is_external(tx.session, step.number):
         external_cases.mark_rectified(tx.session, step.number)
+        if isinstance(step, ReviewEvent) and step.reviewer != "-":
+            external_cases.save_reviewer(tx.session, step.number, step.reviewer)
         return
     case = require_case(locked, step.number)
     if isinstance(step, RectificationOpened) and step.score:

@@ -4,6 +4,7 @@ and notify staff who supervise overdue work."""
 from __future__ import annotations
 
 import uuid
+from dataclasses import replace
 from typing import Final
 
 from chassis.messaging import outbox
@@ -19,6 +20,7 @@ from onehall.contracts.events import (
     RectificationSettled,
     RectificationVerified,
 )
+from onehall.contracts.events.rectifications import ReviewEvent
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.rectifications import store
 from services.rating.rectifications.domain import is_begun
@@ -63,6 +65,8 @@ def emit(tx: Transaction, ticket: Ticket, step: str, *, score: int = 0) -> None:
         event = RectificationOpened(**about, score=score)
     else:
         event = _EVENT_OF_STEP[step](**about)
+    if isinstance(event, ReviewEvent) and ticket.reviewer:
+        event = replace(event, reviewer=ticket.reviewer)
     outbox.add(tx.session, event, sequence=store.count_event(tx.session, ticket.id), actor=tx.actor)
 
 

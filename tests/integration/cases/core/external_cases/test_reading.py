@@ -6,20 +6,30 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import text
 
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import ExternalCaseRemoved, NotFound, NotPermitted, SignInTooOld
-from onehall.contracts.events import AccountsJoined
+from onehall.contracts.events import AccountsJoined, RectificationAppealed, RectificationOpened
 from services.cases import account_erasure, account_merge
-from services.cases.core.external_cases import store
-from tests.support.cases.driver import CLERK, NOW, OFFICER
+from services.cases.casework.rectification_event_handler import handle_rectification
+from services.cases.lists.my_cases.queries import list_by_state
+from tests.support.cases.driver import CLERK, NOW, OFFICER, SUPERVISOR
 from tests.support.cases.external_cases import ITEM, SITE, SiteDriver
 from tests.support.checks.sql_counter import counting
 
 TAX_OFFICER = replace(OFFICER, department="tax")
 AT_COUNTER = {"act": "carol", "client": "hall", "channel": "hall"}
 URL = "https://tax.example/cases/81"
+COPY = """
+    INSERT INTO external_cases
+    SELECT copy.* FROM external_cases AS e, generate_series(1, 1000) AS n, jsonb_populate_record(
+        e, jsonb_build_object('number', e.number || n, 'key', e.number || n)
+    ) AS copy
+    WHERE e.number = :number
+"""
+ROWS_READ = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'external_cases'"
 
 
 @pytest.fixture
@@ -30,6 +40,11 @@ def site(cases_database):
 @pytest.fixture
 def number(site):
     return site.report()["number"]
+
+
+def rectify(site, number, event_class, **facts):
+    event = event_class("k7mn-p3xq-9rtw", number, ITEM, "tax", "511602", site.citizen.subject, **facts)
+    site.do(handle_rectification, Envelope(str(uuid.uuid4()), 1, NOW, "web", "officer", event))
 
 
 def list_viewers(site, number):
@@ -77,12 +92,23 @@ def test_the_case_does_not_exist_for_others(site, number, reader):
 
 
 def test_a_rectification_opens_the_case_to_the_departments_officers(site, number):
-    site.do(lambda tx: store.mark_rectified(tx.session, number))
+    rectify(site, number, RectificationOpened)
     case = site.read(number, TAX_OFFICER)
     assert (case["url"], case["is_applicant"], case["can_remove"]) == (None, False, False)
     assert list_viewers(site, number) == [(TAX_OFFICER.subject, "officer")]
     guardian = replace(TAX_OFFICER, represents=(site.citizen.subject,))
     for reader in (OFFICER, CLERK, SITE, guardian):
+        with pytest.raises(NotFound):
+            site.read(number, reader)
+
+
+def test_a_review_opens_the_case_to_the_reviewing_supervisors(site, number):
+    rectify(site, number, RectificationOpened)
+    with pytest.raises(NotFound):
+        site.read(number, SUPERVISOR)
+    rectify(site, number, RectificationAppealed, reviewer=SUPERVISOR.department)
+    assert site.read(number, SUPERVISOR)["url"] is None
+    for reader in (OFFICER, replace(SUPERVISOR, department="health")):
         with pytest.raises(NotFound):
             site.read(number, reader)
 
@@ -123,6 +149,20 @@ def test_external_cases_add_no_statement_to_a_list(site, call):
         counts.append(len(statements))
         site.report_new()
     assert len(set(counts)) == 1
+
+
+def test_my_applications_reads_one_page_of_a_thousand_cases(site, number):
+    site.sql(COPY, number=number)
+    site.sql("ANALYZE external_cases")
+    try:
+        with site.transaction() as tx:
+            before = tx.session.execute(text(ROWS_READ)).scalar_one()
+            # After five runs, PostgreSQL may switch to a generic plan.
+            for _ in range(10):
+                assert list_by_state(tx)["external"]["has_more"]
+            assert tx.session.execute(text(ROWS_READ)).scalar_one() - before < 200
+    finally:
+        site.sql("DELETE FROM external_cases WHERE applicant = :account", account=site.citizen.subject)
 
 
 def test_the_export_is_only_for_the_person(site, number):
