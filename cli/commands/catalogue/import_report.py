@@ -114,7 +114,7 @@ class ImportPrinter:
 
     def print_outcome(self, read: ReadList, plan: publishing.Plan, saved_at: datetime) -> None:
         skipped = plan.skipped
-        sources = [source for source in read.sources if source["code"] not in skipped]
+        sources = [source for source in read.sources if source["code"] not in skipped and "external" not in source]
         # a service that was here before may be closed on purpose
         new = [source for source in sources if source["code"] not in plan.current]
         ready = sum(states_documents(source) and not missing_to_open(source) for source in new)
@@ -127,6 +127,8 @@ class ImportPrinter:
             bare=sum(not states_documents(each) for each in sources),
             unlimited=sum(bool(missing_to_open(each)) for each in sources),
         )
+        if leading := sum("external" in source and source["code"] not in skipped for source in read.sources):
+            self._echo("{count:,} services lead to other sites, and need no opening.", count=leading)
         if self._is_dry:
             self._echo(
                 "This was a dry run, and nothing was saved. After the import, {count:,} more services can be opened.",

@@ -99,7 +99,7 @@ class ServiceGuide:
         checking = limit_in_words(acceptance_days(self.item), WORKING, self.translate)
         if self.item.get("is_instant"):
             return self.translate("automatic.officer-takes", limit=limit, checking=checking)
-        if not self.is_online:
+        if not self.is_online or self.site:
             return ""
         key = "item.checking" if self.item.get("documents") else "item.checking-application"
         return self.translate(key, limit=checking)

@@ -34,7 +34,7 @@ def is_much_used(catalogue: Catalogue, row: DepartmentItem) -> bool:
 
 def mark_suggestions(tx: Transaction, rows: Sequence[DepartmentItem]) -> None:
     """Complete the rows of one page."""
-    published = {row["code"]: row for row in rows if row["state"] not in ("new", "withdrawn")}
+    published = {row["code"]: row for row in rows if row["state"] not in ("new", "withdrawn", "external")}
     guides = scope.load_guides(tx, map(tx.catalogue.get, published))
     of_links = _suggest_links(guides) if guides and scope.may_confirm(tx.actor) else {}
     for guide in guides:

@@ -206,3 +206,11 @@ def test_the_command_opens_only_where_an_officer_works(parks, identity_database,
     assert f"{source.stem}-510104, but it has no officer" in errors
     run_command(environment, "user", "disable", "olga")
     assert "no officer for the region 511602" in refused("open", *whole)
+
+    rows, sites, code = tmp_path / "list.csv", tmp_path / "sites.yaml", parks.item("tax")
+    rows.write_text(f"事项编码,事项名称,部门,区划,材料,承诺时限,法定时限\n{code},完税证明,税务局,511602,申请表,3,9\n")
+    sites.write_text("external: [{name: 电子税务局, url: 'https://tax.example/', departments: [税务局]}]")
+    _, _, advice = call_command(environment, "catalogue", "import", str(rows), "--columns", str(sites))
+    assert "1 services lead to other sites" in advice
+    assert "Next, open" not in advice
+    assert "handled by another site" in refused("open", code)

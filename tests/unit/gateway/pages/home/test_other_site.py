@@ -20,6 +20,7 @@ EN = {"Accept-Language": "en", "Accept": "text/html"}
 def tax_item(**site):
     source = {"code": "tax-proof", "name": "开具完税证明", "department": "tax", "region": "511602"}
     source |= {"promised_days": 3, "statutory_days": 9, "external": {"url": URL, "name": NAME} | site}
+    source["documents"] = {"form": "完税证明申请表"}
     # a service that was open keeps its form
     return compile_source(source, online=True)[0] | {"online": False}
 
@@ -34,7 +35,7 @@ def test_web_and_app_continue_at_the_site_and_name_its_host(base):
     assert links(page) == [URL]
     assert "Continue at E-tax" in page
     assert "(tax.example)" in page
-    for promise in ("/apply", "oh-procedure", "cannot apply", "same account"):
+    for promise in ("/apply", "oh-procedure", "cannot apply", "same account", "no blank"):
         assert promise not in page.partition("<main")[2]
 
 
