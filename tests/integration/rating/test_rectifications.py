@@ -54,6 +54,13 @@ def test_a_department_is_notified_whenever_it_becomes_its_turn(office):
     assert [notice.task for notice in office.notices(office.reviewing)] == ["to-review", "to-review"]
 
 
+def test_the_events_that_lead_to_a_review_name_the_reviewer(office):
+    opened = office.rate(office.opinion())
+    office.go(opened, "verify", "appeal", "refuse", "answer", "settle", "dissatisfied")
+    events = office.events("reviewer", office.reviewing)
+    assert [event.type for event in events] == ["rectification.appealed", "rectification.disputed"]
+
+
 def test_notices_do_not_show_when_an_anonymous_author_has_acted(office):
     rating = office.opinion(**ANONYMOUS)
     opened = office.rate(rating)
