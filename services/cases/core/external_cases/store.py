@@ -27,10 +27,16 @@ type ListedRow = Mapping[str, Any]
 def select_listed(limit: str, condition: str = "true") -> str:
     """Return the query for a list of `ListedRow`, the last changed first. It needs `Scope.values`."""
     # Like a joint case, an external case is covered by its own item and number only.
+    # The planner expects a few cases for each applicant, and would sort all of a thousand. A limit that it cannot know
+    # makes it read the index in order. That limit is null, because the mandate's filter comes after it.
     return f"""
         SELECT number, item, site, status, decision,
             to_json(submitted_at) AS submitted_at, to_json(changed_at) AS updated_at
-        FROM external_cases WHERE {joint_in_scope("external_cases")} AND {condition}
+        FROM (
+            SELECT * FROM external_cases WHERE applicant = :applicant AND {condition}
+            ORDER BY changed_at DESC, number DESC LIMIT (SELECT CAST(NULL AS bigint))
+        ) AS own
+        WHERE {joint_in_scope("own")}
         ORDER BY changed_at DESC, number DESC LIMIT {limit}
     """  # noqa: S608
 

@@ -24,11 +24,13 @@ AT_COUNTER = {"act": "carol", "client": "hall", "channel": "hall"}
 URL = "https://tax.example/cases/81"
 COPY = """
     INSERT INTO external_cases
-    SELECT copy.* FROM external_cases AS e, generate_series(1, 1000) AS n, jsonb_populate_record(
-        e, jsonb_build_object('number', e.number || n, 'key', e.number || n)
-    ) AS copy
+    SELECT copy.* FROM external_cases AS e, generate_series(1, 7000) AS n, jsonb_populate_record(e, jsonb_build_object(
+        'number', e.number || n, 'key', e.number || n,
+        'applicant', CASE WHEN n % 7 = 0 THEN e.applicant ELSE md5(CAST(n % 1001 AS text)) END
+    )) AS copy
     WHERE e.number = :number
 """
+"""A thousand copies for the applicant, and a few for each of many other people."""
 ROWS_READ = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'external_cases'"
 
 
@@ -154,15 +156,14 @@ def test_external_cases_add_no_statement_to_a_list(site, call):
 def test_my_applications_reads_one_page_of_a_thousand_cases(site, number):
     site.sql(COPY, number=number)
     site.sql("ANALYZE external_cases")
-    try:
-        with site.transaction() as tx:
-            before = tx.session.execute(text(ROWS_READ)).scalar_one()
-            # After five runs, PostgreSQL may switch to a generic plan.
-            for _ in range(10):
-                assert list_by_state(tx)["external"]["has_more"]
-            assert tx.session.execute(text(ROWS_READ)).scalar_one() - before < 200
-    finally:
-        site.sql("DELETE FROM external_cases WHERE applicant = :account", account=site.citizen.subject)
+    with site.transaction() as tx:
+        # A write begins the transaction, within which the counters are not reset.
+        tx.session.execute(text("DELETE FROM removed_external_cases WHERE false"))
+        before = tx.session.execute(text(ROWS_READ)).scalar_one()
+        assert list_by_state(tx)["external"]["has_more"]
+        rows_read = tx.session.execute(text(ROWS_READ)).scalar_one() - before
+    site.sql("DELETE FROM external_cases WHERE number LIKE :number || '%'", number=number)
+    assert 10 < rows_read < 20
 
 
 def test_the_export_is_only_for_the_person(site, number):
