@@ -14,7 +14,7 @@ class ReportingSite(BaseModel):
 
 
 @describes(responses.ExternalStep)
-class ReportedStep(BaseModel):
+class ExternalCaseStep(BaseModel):
     """A status that the case has reached."""
 
 

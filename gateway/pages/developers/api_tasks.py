@@ -45,7 +45,7 @@ SECTIONS: Final = {
         Task("sources", r"\w+ /evidence/"),
         Task("texts", r"\w+ /standard-texts"),
         Task("archive", rf"get /archive|{_CASE}/package"),
-        Task("other-sites", r"\w+ /external-cases"),
+        Task("other-sites", r"(put|delete) /external-cases"),
     ),
     "events": (
         Task("subscriptions", r"\w+ /subscriptions(?!.*/(webhook|attempts|deliveries|secret))"),

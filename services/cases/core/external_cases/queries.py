@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import cast
 
-from chassis.domain.responses.external_cases import ExternalCaseList, ExternalCaseRow, ExternalCaseView
+from chassis.domain.responses.external_cases import ExternalCaseList, ExternalCaseView
 from chassis.util.pagination import decode_timestamp, page, require_limit
 from onehall.contracts.access import CASE
 from onehall.contracts.actors import Actor
@@ -46,10 +46,6 @@ def list_cases(tx: Transaction, cursor: str | None, limit: int | None) -> Extern
     rows = store.list_page(tx.session, _get_scope(tx.actor), decode_timestamp(cursor, is_case_number), size + 1)
     listed = page(rows, size, key=_get_position, view=lambda row: views.describe_row(tx, row))
     return cast("ExternalCaseList", listed)
-
-
-def list_open(tx: Transaction, limit: int) -> list[ExternalCaseRow]:
-    return [views.describe_row(tx, row) for row in store.list_open(tx.session, _get_scope(tx.actor), limit)]
 
 
 def _get_position(row: store.ListedRow) -> str:

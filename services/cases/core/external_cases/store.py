@@ -18,7 +18,6 @@ from chassis.domain.external_sites import ExternalSite
 from services.cases.core.authorization_sql import Scope, joint_in_scope
 from services.cases.core.external_cases.domain import Content, ExternalCase, Progress, Step
 from services.cases.core.transaction import Transaction
-from services.cases.rules.workflow.states import OPEN
 
 type ListedRow = Mapping[str, Any]
 """The columns of a case that lists need, with times as text."""
@@ -43,7 +42,6 @@ def select_listed(limit: str, condition: str = "true") -> str:
 
 _IS_BEFORE: Final = "(changed_at, number) < (coalesce(CAST(:before_at AS timestamptz), 'infinity'), :before_number)"
 _PAGE: Final = text(select_listed(":limit", _IS_BEFORE))
-_OPEN: Final = text(select_listed(":limit", "status = ANY (:statuses)"))
 _OWN: Final = text(
     "SELECT * FROM external_cases WHERE applicant = :applicant AND (CAST(:before AS text) IS NULL OR number < :before)"
     " ORDER BY number DESC LIMIT :limit"
@@ -111,11 +109,6 @@ def list_page(session: Session, scope: Scope, before: tuple[datetime, str] | Non
     before_at, before_number = before or (None, "")
     values = scope.values | {"before_at": before_at, "before_number": before_number, "limit": limit}
     return [dict(row._mapping) for row in session.execute(_PAGE, values)]
-
-
-def list_open(session: Session, scope: Scope, limit: int) -> list[ListedRow]:
-    values = scope.values | {"statuses": list(OPEN), "limit": limit}
-    return [dict(row._mapping) for row in session.execute(_OPEN, values)]
 
 
 def list_own(tx: Transaction, before: str | None, limit: int) -> list[ExternalCase]:

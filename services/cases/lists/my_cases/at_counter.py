@@ -13,7 +13,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import clerk_reach
 from services.cases.core import store as case_store
 from services.cases.core.duplicate_claims.queries import find_repeated
-from services.cases.core.external_cases import queries as external_cases
+from services.cases.core.external_cases.views import describe_row
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import due_view, promise_view
 from services.cases.documents.attachments.domain import printed_in
@@ -68,7 +68,7 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
     Raise `NotPermitted` for everybody but a clerk who acts for somebody at a counter.
     """
     clerk = roles.clerk_at(tx.actor)
-    found = store.read_by_state(tx, whose_of(tx.actor), limits_of(tx, MAX_UNDER_WAY), 0)
+    found = store.read_at_counter(tx, whose_of(tx.actor), limits_of(tx, MAX_UNDER_WAY))
     named = {row["number"]: row["named"] for part in ("ready", "awaited", "under_way") for row in found[part]}
     here = tx.acting_as(clerk)
     ready = list(case_store.load_cases(tx.session, [row["number"] for row in found["ready"]]).values())
@@ -82,7 +82,7 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
         *_awaited(here, awaited, checklists),
         *_under_way(here, under_way, checklists),
         *({**todo, "next": todo["kind"]} for todo in unfiled if not todo.get("is_withdrawn")),
-        *({**row, "next": EXTERNAL} for row in external_cases.list_open(tx, MAX_UNDER_WAY)),
+        *({**describe_row(tx, row), "next": EXTERNAL} for row in found["external"][:MAX_UNDER_WAY]),
     ]
     entries = [{"named": named.get(each.get("number"))} | each for each in entries]
     return sorted(entries, key=lambda each: _ORDER.index(TAKE if "step" in each else each["next"]))

@@ -159,6 +159,9 @@ _BY_STATE: Final = _combine(
     done=_DONE,
     external=select_listed(":max_done"),
 )
+_AT_COUNTER: Final = _combine(
+    "at_counter", **_WAITING, under_way=_UNDER_WAY, external=select_listed(":max_under_way", _IS_OPEN)
+)
 
 _HAS_UNSEEN: Final = (
     "c.number = ANY (ARRAY(SELECT number FROM evidence WHERE applicant = ANY (:companies) AND status = 'provided'))"
@@ -220,6 +223,11 @@ def read_overview(
 def read_by_state(tx: Transaction, whose: Scope, limits: Limits, max_done: int) -> Row:
     """Return what "my cases" needs. The rows in `done` have the form and the last day of their valid result."""
     return _read(_BY_STATE, tx, whose, limits, max_done=max_done)
+
+
+def read_at_counter(tx: Transaction, whose: Scope, limits: Limits) -> Row:
+    """Return what the first page of a visit needs. Of the `external` cases, it has only the open ones."""
+    return _read(_AT_COUNTER, tx, whose, limits)
 
 
 def read_company_tasks(session: Session, scopes: Sequence[Scope], limit: int, today: date) -> Row:

@@ -57,7 +57,9 @@ class Applicant:
             token = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"}, **claims)
             session = {"identity.get_visit": visit_of(token)}
         else:
-            session = {"identity.get_web_session": session_of(channel, **claims)}
+            client_id = "app-pages" if channel == "app" else channel
+            token = make_token(client_id=client_id, channel=channel, **claims)
+            session = {"identity.get_web_session": session_of(channel) | {"client": client_id, "access_token": token}}
         rpc = ReplicaRpc(self.replica, session | {"rating.get_work_counts": {}} | dict(answers))
         for name in ("list_by_state", "list_cases", "list_external_cases", "get_counter", "get_case_file"):
             rpc.answers.pop(f"cases.{name}", None)
@@ -101,6 +103,7 @@ def test_my_applications_lead_to_the_case_and_name_its_site(applicant, channel):
         assert "More information needed" in html
     assert "(tax.example)" in page
     assert "See there what is missing" in page
+    assert (f"{base}/items/{ITEM}" in page) is (channel != "kiosk")
 
 
 @pytest.mark.parametrize("channel", ["web", "app"])
