@@ -58,7 +58,8 @@ def reference() -> str:
 
 @pytest.fixture
 def browser(site: Site) -> Iterator[httpx2.Client]:
-    with httpx2.Client(base_url=site.base, follow_redirects=True, headers={"Accept-Language": "en"}) as browser:
+    headers = {"Accept": "text/html", "Accept-Language": "en"}
+    with httpx2.Client(base_url=site.base, follow_redirects=True, headers=headers) as browser:
         login = browser.get("/login/start")
         browser.post(login.url, data={"username": "citizen", "password": PASSWORD}).raise_for_status()
         yield browser
@@ -76,7 +77,7 @@ def test_a_person_goes_from_the_service_to_the_site_and_finds_the_case_in_their_
     issued = browser.post(f"{site.url}/issue").raise_for_status()
     case = browser.get(find_link(issued, f"{site.base}/cases/")).raise_for_status()
     assert "City library" in case.text
-    assert case.url.path in browser.get("/cases").text
+    assert case.url.path.removesuffix("/external") in browser.get("/cases").text
     assert browser.get(find_link(case, f"{site.url}/?iss=")).url == issued.url
     elsewhere = {"iss": site.base, "target_link_uri": f"{site.base}/help"}
     assert browser.get(site.url, params=elsewhere).url == f"{site.url}/"
