@@ -10,7 +10,7 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from cli.local.conda import ONLY_CONDA_FORGE, find_conda
+from cli.common.conda import ONLY_CONDA_FORGE, find_conda
 from cli.offline.fetch_helpers import GLIBC, Bundle, NotFetched, run
 
 FOLDER = "interpreter"

@@ -19,8 +19,8 @@ from importlib.util import find_spec
 from itertools import chain
 from pathlib import Path
 
+from cli.common.conda import find_conda
 from cli.local.broker_binaries import BrokerMissing
-from cli.local.conda import find_conda
 from cli.local.console import Failure
 from cli.local.postgres_binaries import version_of_data
 from deploy.setup import binaries, debian, environment, precompile

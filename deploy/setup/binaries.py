@@ -10,8 +10,8 @@ from __future__ import annotations
 import shutil
 import subprocess
 
+from cli.common.conda import ONLY_CONDA_FORGE, find_conda
 from cli.local.broker_binaries import BrokerMissing
-from cli.local.conda import ONLY_CONDA_FORGE, find_conda
 from deploy.setup import environment
 from deploy.setup.steps import StepFailed, Steps
 

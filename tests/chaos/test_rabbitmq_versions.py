@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.local.conda import ONLY_CONDA_FORGE, find_conda
+from cli.common.conda import ONLY_CONDA_FORGE, find_conda
 from cli.local.state import ROOT
 
 RELEASES = {"trixie": "4.0", "forky": "4.3"}

@@ -48,7 +48,8 @@ DESCRIBED_AS_NULL = ("0.1/openapi", "0.2/openapi", "0.3/openapi")
 REMOVED_NAMES = {
     "departments.sample": {"ALL_WARNINGS", "APPROVALS"},
     "contracts.errors": {"PauseNotAvailable"},
-    # a type variable
+    # two type variables
+    "departments.subscriber": {"ResultT"},
     "contracts.fuzzy_lookup": {"Named"},
     # it only imported this name from `actors`, which still has it
     "contracts.record_access": {"PAGE_CLIENTS"},

@@ -166,7 +166,7 @@ class Library:
         if card.issued_at is not None:
             steps.append({"status": "closed", "decision": "approved", "at": card.issued_at.isoformat()})
         url = f"{self.url}/?card={card.reference}"
-        case = {"item": ITEM, "sub": card.sub, "version": len(steps), "url": url, "steps": steps}
+        case: dict[str, Any] = {"item": ITEM, "sub": card.sub, "version": len(steps), "url": url, "steps": steps}
         with self.connect() as client:
             client.fetch_token(self.discover("token_endpoint"), grant_type="client_credentials", scope=REPORT_SCOPE)
             response = client.put(f"{self.issuer}/api/v1/external-cases/{card.reference}", json=case)

@@ -17,7 +17,7 @@ def published() -> set[tuple[str, str]]:
     named = set()
     for who, what in re.findall(r"^\| (`.*?) \| (.*?) \|", table, re.MULTILINE):
         first = ""
-        for begin, end in re.findall(r"`(\w*)\.(…|[\w-]+)`", what):
+        for begin, end in re.findall(r"`([\w-]*)\.(…|[\w-]+)`", what):
             first = begin or first
             named |= {(source, f"{first}.{end}") for source in re.findall(r"\w+", who)}
     return named

@@ -166,7 +166,7 @@ KEY_PREFIXES = (
     "platform-health.", "platform-part.", "platform-state.", "platform-works.",
     *(f"client-{family}." for family in ("about", "add", "authentication", "change", "effect", "fault", "kind")),
     "client-scope.", "client-status.", "client-sure.", "system-scope.",
-    "report-figure.", "concern.",
+    "report-figure.", "concern.", "indicator.",
     "granted-column.", "granted-entered-by.", "granted-kind.", "granted-period.", "result-entry.",
     "usage.count-", "usage.handed-over",
     "workbook.rule-", "workbook.field-", "workbook.kind-", "workbook.change-", "workbook.invited-", "workbook.cli-",

@@ -59,7 +59,7 @@ def take_back_link(tx: Transaction, row_id: str) -> None:
 
 def _save(tx: Transaction, decisions: Sequence[Decision]) -> None:
     """Operators need no signer, as with their files and commands."""
-    codes = set()
+    codes: set[str] = set()
     for decision in decisions:
         codes.update(target.item for target in decision.targets)
     if not queries.decides_for_city(tx.actor) and not can_relink(tx, codes):

@@ -23,6 +23,8 @@ ARGUMENTS = {
     errors.AgreementNeeded: (["market-regulation"],),
     errors.TooManySubscriptions: (100,),
     errors.TooManyNewSubscriptions: (200,),
+    errors.TooManyExternalCases: (50,),
+    errors.TooManyStatusChanges: (10,),
     errors.ReplayTooSoon: (60,),
     errors.StepUpRequired: (2,),
     errors.TooManyWaiting: (100_000,),
