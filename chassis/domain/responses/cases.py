@@ -248,6 +248,8 @@ class Overview(TypedDict):
     waiting: list[dict[str, Any]]
     under_way: FirstCases
     offers: list[dict[str, Any]]
+    external: NotRequired[FirstExternalCases]
+    """The reported cases whose site waits for the person."""
     has_offer_lists: NotRequired[bool]
     """Whether any department has a running list. It says nothing about the reader."""
     bookings: NotRequired[list[OwnBooking]]

@@ -76,6 +76,8 @@ def get_overview(
         "under_way": _page(tx, found["under_way"], FEW_UNDER_WAY, found["records"]),
         "offers": _offers(tx, age, found, district or "") if _is_oneself(tx.actor) else [],
     }
+    if found["external"]:
+        overview["external"] = describe_first(tx, found["external"], FEW_UNDER_WAY)
     if found["running"]:
         overview["has_offer_lists"] = True
     if companies:

@@ -24,7 +24,7 @@ from services.cases.documents.requirements.store import select_records
 from services.cases.filing.drafts.store import FILED_AS
 from services.cases.lists.my_cases.domain import LastApplication
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import OPEN, SUBMITTED
+from services.cases.rules.workflow.states import AWAITING, OPEN, SUBMITTED
 from services.cases.rules.workflow.tasks import HAS_TASKS
 
 Row = Mapping[str, Any]
@@ -150,6 +150,7 @@ _OVERVIEW: Final = _combine(
     declined=_SWITCHED_OFF,
     running=RUNNING_LIST,
     booked=_BOOKED,
+    external=select_listed(":max_under_way", f"status IN ({_listed(AWAITING)})"),
 )
 _BY_STATE: Final = _combine(
     "by_state",
@@ -214,7 +215,8 @@ def read_overview(
 ) -> Row:
     """Return what the home page needs: a map from each part's name to its rows.
 
-    Cases have the name of the person whom they are about (`named`).
+    Cases have the name of the person whom they are about (`named`). Of the `external` cases, it has only those
+    whose site waits for the person.
     `offered` are the items for which the home page must know whether the person has applied.
     """
     return _read(_OVERVIEW, tx, whose, limits, offered=list(offered), holders=[whose.applicant, *principals])

@@ -24,6 +24,7 @@ NAME = "电子税务局<b>"
 SECRET_URL = "https://tax.example/cases/secret-81"
 HEADERS = {"Origin": BASE, "Accept": "text/html", "Accept-Language": "en"}
 BASES = {"web": "", "app": "/app", "kiosk": "/kiosk", "visit": "/hall/visit"}
+REAL_QUERIES = ("get_overview", "list_by_state", "list_cases", "list_external_cases", "get_counter", "get_case_file")
 
 
 @pytest.fixture(scope="module")
@@ -61,7 +62,7 @@ class Applicant:
             token = make_token(client_id=client_id, channel=channel, **claims)
             session = {"identity.get_web_session": session_of(channel) | {"client": client_id, "access_token": token}}
         rpc = ReplicaRpc(self.replica, session | {"rating.get_work_counts": {}} | dict(answers))
-        for name in ("list_by_state", "list_cases", "list_external_cases", "get_counter", "get_case_file"):
+        for name in REAL_QUERIES:
             rpc.answers.pop(f"cases.{name}", None)
         client = make_gateway_client(rpc)
         client.cookies.set(f"onehall_{channel}", "s-1")
@@ -104,6 +105,20 @@ def test_my_applications_lead_to_the_case_and_name_its_site(applicant, channel):
     assert "(tax.example)" in page
     assert "See there what is missing" in page
     assert (f"{base}/items/{ITEM}" in page) is (channel != "kiosk")
+
+
+@pytest.mark.parametrize("status", ["correction_requested", "provisionally_accepted"])
+@pytest.mark.parametrize("channel", ["web", "app"])
+def test_the_home_page_shows_a_case_for_which_the_site_waits(applicant, channel, status):
+    base, client = BASES[channel], applicant.open(channel)
+    under_way = applicant.report(status, "accepted")
+    assert "nothing you need to do" in read(client, f"{base}/")
+
+    awaited = applicant.report(status)
+    home = read(client, f"{base}/")
+    assert "nothing you need to do" not in home
+    assert f'href="{base}/cases/{awaited}/external"' in home
+    assert under_way not in home
 
 
 @pytest.mark.parametrize("channel", ["web", "app"])
