@@ -1,5 +1,5 @@
 """The city library: a small website at which people sign in with their OneHall account, and sign out at both.
-If its client may report cases, it issues reader's cards, which appear in people's histories at OneHall.
+It issues reader's cards, which appear in the histories at OneHall of those who consent.
 
 It imports nothing of OneHall, so you can copy it (docs/integrate/sign-in.md, other-sites.md). It keeps its sessions and
 cards in memory.
@@ -8,8 +8,10 @@ cards in memory.
 from __future__ import annotations
 
 import os
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from functools import partial
 from html import escape
 from secrets import token_hex, token_urlsafe
 from typing import Any
@@ -24,6 +26,7 @@ from werkzeug import Request, Response, run_simple
 from werkzeug.utils import redirect
 
 LOGOUT_EVENT = "http://schemas.openid.net/event/backchannel-logout"
+SIGN_IN_SCOPE = "openid profile"
 REPORT_SCOPE = "cases:report"
 ITEM = "reader-card"
 PAGE = """<!doctype html><html lang="{language}"><meta charset="utf-8">
@@ -44,6 +47,11 @@ WORDS = {
     "hello": ("您好，<b>{name}</b>", "Hello, <b>{name}</b>"),
     "stranger": ("您还没有登录。", "You are not signed in."),
     "failed": ("登录未成功。", "The sign-in has failed."),
+    "declined": (
+        "您没有同意授权。您仍然可以登录并申请，只是申请不会显示在政务服务网上。",
+        "You did not allow the access. You can still sign in and apply, but OneHall will not show your applications.",
+    ),
+    "sign-in-only": ("仅登录", "Only sign in"),
     "card": ("读者证", "Reader's card"),
     "no-card": ("凭读者证可以借阅图书。", "With a card you can borrow books."),
     "applied": (
@@ -86,9 +94,10 @@ class Library:
         self.cards: dict[str, Card] = {}
 
     def respond(self, request: Request) -> Response:
-        routes = {
+        routes: dict[tuple[str, str], Callable[[Request], Response]] = {
             ("GET", "/"): self.show_home,
             ("POST", "/sign-in"): self.sign_in,
+            ("POST", "/sign-in-only"): partial(self.sign_in, scope=SIGN_IN_SCOPE),
             ("GET", "/callback"): self.finish_sign_in,
             ("POST", "/apply"): self.apply_for_card,
             ("POST", "/issue"): self.issue_card,
@@ -114,13 +123,12 @@ class Library:
         reader = self.find_reader(request)
         if reader is None:
             return self.render(request, "stranger")
-        card = self.describe_card(request, reader) if reader.has_consented else ""
-        return self.render(request, "hello", "sign-out", reader.name, card=card)
+        return self.render(request, "hello", "sign-out", reader.name, card=self.describe_card(request, reader))
 
-    def sign_in(self, request: Request) -> Response:
+    def sign_in(self, request: Request, scope: str = f"{SIGN_IN_SCOPE} {REPORT_SCOPE}") -> Response:
         state, verifier, endpoint = token_urlsafe(), token_urlsafe(48), self.discover("authorization_endpoint")
         with self.connect() as client:
-            url, _ = client.create_authorization_url(endpoint, state, verifier)
+            url, _ = client.create_authorization_url(endpoint, state, verifier, scope=scope)
         # Only the card is taken from the target, so that no link can use the library to redirect to another site.
         target = parse_qs(urlsplit(request.args.get("target_link_uri", "")).query)
         reference = target.get("card", [""])[0]
@@ -128,9 +136,12 @@ class Library:
 
     def finish_sign_in(self, request: Request) -> Response:
         state, verifier, reference = request.cookies.get("library_sign_in", "..").split(".", 2)
+        # The reports are optional, so a refusal must not keep anybody from the service.
+        if request.args.get("error") == "access_denied":
+            return self.render(request, "declined", "sign-in-only")
         code = request.args.get("code")
         if not (code and state and request.args.get("state") == state and request.args.get("iss") == self.issuer):
-            raise ValueError("the person has refused, or this browser has not begun the sign-in")
+            raise ValueError("OneHall has sent an error, or this browser has not begun the sign-in")
         with self.connect() as client:
             tokens = client.fetch_token(self.discover("token_endpoint"), code=code, code_verifier=verifier)
             claims = self.verify(tokens["id_token"]).claims
@@ -150,26 +161,32 @@ class Library:
         if card is None or card.issued_at is not None:
             card = Card(reader.sub)
             self.cards[card.reference] = card
-        return self.report(request, card)
+        return self.report(request, reader, card)
 
     def issue_card(self, request: Request) -> Response:
         reader = self.find_reader(request)
         card = self.find_card(request, reader) if reader else None
-        if card is None:
+        if reader is None or card is None:
             return redirect("/", 303)
         card.issued_at = card.issued_at or datetime.now(UTC)
-        return self.report(request, card)
+        return self.report(request, reader, card)
 
-    def report(self, request: Request, card: Card) -> Response:
+    def report(self, request: Request, reader: Reader, card: Card) -> Response:
         """Send the whole case with the library's own token. A real site retries in the background until it succeeds."""
+        url = f"{self.url}/?card={card.reference}"
+        if card.number is None and not reader.has_consented:
+            return redirect(url, 303)
         steps = [{"status": "submitted", "at": card.applied_at.isoformat()}]
         if card.issued_at is not None:
             steps.append({"status": "closed", "decision": "approved", "at": card.issued_at.isoformat()})
-        url = f"{self.url}/?card={card.reference}"
         case: dict[str, Any] = {"item": ITEM, "sub": card.sub, "version": len(steps), "url": url, "steps": steps}
         with self.connect() as client:
             client.fetch_token(self.discover("token_endpoint"), grant_type="client_credentials", scope=REPORT_SCOPE)
             response = client.put(f"{self.issuer}/api/v1/external-cases/{card.reference}", json=case)
+        # The person has removed the case from their history. Their card is still valid.
+        if response.status_code == 410:
+            card.number = None
+            return redirect(url, 303)
         if not response.ok:
             return self.render(request, "refused", status=502)
         card.number = response.json()["number"]
@@ -220,7 +237,6 @@ class Library:
         client = OAuth2Session(
             self.client_id,
             self.secret,
-            scope=f"openid profile {REPORT_SCOPE}",
             redirect_uri=f"{self.url}/callback",
             code_challenge_method="S256",
             default_timeout=10,

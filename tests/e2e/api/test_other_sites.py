@@ -83,6 +83,34 @@ def test_a_person_goes_from_the_service_to_the_site_and_finds_the_case_in_their_
     assert browser.get(site.url, params=elsewhere).url == f"{site.url}/"
 
 
+def test_a_person_who_refuses_the_reports_still_gets_the_service(site):
+    headers = {"Accept": "text/html", "Accept-Language": "en"}
+    with httpx2.Client(base_url=site.base, follow_redirects=True, headers=headers) as browser:
+        login = browser.get("/login/start")
+        browser.post(login.url, data={"username": "citizen2", "password": PASSWORD}).raise_for_status()
+        consent = browser.get(find_link(browser.get(f"/items/{ITEM}"), f"{site.url}/?iss="))
+        refused = browser.post(consent.url, data={"decision": "deny"})
+        assert 'action="/sign-in-only"' in refused.text
+
+        consent = browser.post(f"{site.url}/sign-in-only")
+        assert "in your history here" not in consent.text
+        assert 'action="/apply"' in browser.post(consent.url, data={"decision": "allow"}).text
+        browser.post(f"{site.url}/apply").raise_for_status()
+        assert "has been issued" in browser.post(f"{site.url}/issue").raise_for_status().text
+        assert "City library" not in browser.get("/cases/external").text.partition("</main>")[0]
+
+
+def test_the_site_still_issues_a_card_whose_case_the_person_has_removed(site, browser):
+    consent = browser.post(f"{site.url}/sign-in").raise_for_status()
+    if consent.url.path == "/oauth/authorize":
+        browser.post(consent.url, data={"decision": "allow"}).raise_for_status()
+    case_url = find_link(browser.post(f"{site.url}/apply"), f"{site.base}/cases/")
+    browser.post(f"{case_url}/external/remove", data={"sure": "yes"}).raise_for_status()
+    issued = browser.post(f"{site.url}/issue").raise_for_status()
+    assert "has been issued" in issued.text
+    assert case_url not in issued.text
+
+
 def test_reports_in_any_order_give_the_newest_version(site, reference):
     sub = site.find_sub("citizen")
     first, second, third = site.describe(sub), site.describe(sub, "accepted"), site.describe(sub, "accepted", "lapsed")
@@ -116,7 +144,9 @@ def test_a_persons_token_reports_and_removes_nothing(site):
     site.api.report_external_case(reference, site.describe(sub))
     with site.sign_in("citizen") as person:
         path = f"/api/v1/external-cases/{reference}"
-        assert person.put(path, json=site.describe(sub, "withdrawn")).status_code == 403
+        refused = person.put(path, json=site.describe(sub, "withdrawn"))
+        assert refused.status_code == 403
+        assert "client_credentials" in refused.json()["detail"]
         assert person.delete(path).status_code == 403
     assert site.api.report_external_case(reference, site.describe(sub))["status"] == "submitted"
 
