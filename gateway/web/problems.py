@@ -310,6 +310,7 @@ _DETAIL_OF_NEED = {
     errors.ASSIGNMENT: "problem.not-assigned",
     errors.APPLICANT: "problem.only-applicant",
     errors.OTHER_SITE: "problem.other-site",
+    errors.SITE_TOKEN: "problem.site-token",
 }
 
 

@@ -98,6 +98,9 @@ VERIFIED_IDENTITY = "verified-identity"
 VERIFIED_APPLICANT = "verified-applicant"
 """An argument of `NotPermitted`: the item demands a verified identity, and the represented person has none."""
 
+SITE_TOKEN = "site-token"  # noqa: S105
+"""An argument of `NotPermitted`: only the own token of a department's site reports and removes its cases."""
+
 OTHER_SITE = "other-site"
 """An argument of `NotPermitted`: the service does not name the reporting client, or belongs to another department."""
 

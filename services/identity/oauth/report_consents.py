@@ -6,7 +6,7 @@ a site can name only people who consent now.
 
 from __future__ import annotations
 
-from onehall.contracts.errors import NotPermitted
+from onehall.contracts.errors import SITE_TOKEN, NotPermitted
 from services.identity.core.clients.domain import Client
 from services.identity.core.text_validation import is_text
 from services.identity.core.transaction import Transaction
@@ -24,7 +24,7 @@ def get_consenting_subject(tx: Transaction, sub: str) -> str | None:
     """Return the account that the calling site knows as `sub`. Return None both for an unknown person and for one
     without a consent, so that the site does not learn who has an account."""
     if not tx.actor.is_site:
-        raise NotPermitted("report_case")
+        raise NotPermitted("report_case", SITE_TOKEN)
     if not is_text(sub):
         return None
     return store.find_consenting_subject(tx.session, tx.actor.client, sub)

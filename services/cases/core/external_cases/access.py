@@ -7,7 +7,7 @@ from chassis.domain.external_sites import ExternalSite
 from onehall.contracts import regions
 from onehall.contracts.actors import OWN_CLIENTS, Actor
 from onehall.contracts.authorization import Relation, relation
-from onehall.contracts.errors import NotPermitted
+from onehall.contracts.errors import SITE_TOKEN, NotPermitted
 from onehall.contracts.events import DataViewed
 from services.cases.catalogue.service_item import ServiceItem
 from services.cases.core.external_cases.domain import ExternalCase
@@ -18,7 +18,7 @@ from services.cases.rules.workflow.states import OFFICER, SUPERVISOR
 
 def require_site(actor: Actor) -> None:
     if not actor.is_site:
-        raise NotPermitted("report_external_case")
+        raise NotPermitted("report_external_case", SITE_TOKEN)
 
 
 def find_own_site(actor: Actor, item: ServiceItem) -> ExternalSite | None:
