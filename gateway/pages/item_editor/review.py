@@ -76,6 +76,7 @@ async def _show(
         weakens_identity=any(_identity_rank(after) < _identity_rank(before) for before, after in pairs),
         trusts_register=any(after.get("automatic", {}).get("assurance") == 2 for _, after in pairs),
         automatic_effects=dict.fromkeys(effect for _, after in pairs for effect in _list_automatic_effects(after)),
+        leads_elsewhere=any("external" in after for _, after in pairs),
         stays_closed=bool(pairs) and not any(after["online"] for _, after in pairs),
         is_published=is_published,
         url_of_field=url_of_field,
