@@ -230,8 +230,9 @@ def _outcome_of_source(
         # a corrected text must not undo what a supervisor has opened or closed
         if stored and all(own.get(key) == split_by_region(stored)[code].get(key) for key in ("online", "generated")):
             online = before.is_online
-        # naming a site must not close a service, which is the decision of a supervisor
-        if before.is_online and "external" in own and own.get("online") is not False:
+        # Naming a site must not close a service, which is the decision of a supervisor. But no supervisor can close
+        # one in the long form, which has no stored source.
+        if stored and before.is_online and "external" in own and own.get("online") is not False:
             raise BrokenCatalogue([item_error(code, "$.external", "external-open")])
         if (online or before.has_form) and (missing := missing_to_open(own)):
             raise BrokenCatalogue([item_error(code, f"$.{key}", "missing", name=key) for key in missing])

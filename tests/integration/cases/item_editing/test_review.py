@@ -470,10 +470,25 @@ def test_a_service_leads_to_another_site_only_after_closing_and_its_cases_contin
 
     parks.call("sue", "set_items_online", False, parks.code)
     assert parks.act("eve", "submit") == "submitted"
-    assert "https://dogs.example/" in parks.page("otto")
+    review = parks.page("otto")
+    assert "https://dogs.example/" in review
+    assert "开通网办" not in review
+    assert "发布后，群众将前往其他网站办理" in review
     parks.act("otto", "approve", "")
     assert (parks.item()["online"], parks.item()["external"]["url"]) == (False, "https://dogs.example/")
     assert parks.call("sue", "set_items_online", True, parks.code)["codes"] == []
     with pytest.raises(ItemNotOnline):
         parks.file()
     assert parks.call("ann", "get_case", number)["status"] == "submitted"
+
+
+def test_a_service_in_the_long_form_leads_to_another_site_by_its_review(parks):
+    """No supervisor can close it first."""
+    parks.code, parks.department = "residence-permit", "civil-affairs"
+    parks.example = parks.item()["example"]
+    assert parks.call("sue", "set_items_online", False, parks.code)["codes"] == []
+
+    parks.publish(external={"name": "公安平台", "url": "https://police.example/"})
+    assert (parks.item()["online"], parks.item()["external"]["url"]) == (False, "https://police.example/")
+    with pytest.raises(ItemNotOnline):
+        parks.file()
