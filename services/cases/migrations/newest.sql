@@ -1891,7 +1891,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0190');
+INSERT INTO alembic_version VALUES ('0191');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2573,6 +2573,8 @@ CREATE INDEX evidence_to_recheck_waiting ON evidence_to_recheck USING btree (num
 CREATE INDEX evidence_unseen ON evidence USING btree (applicant) WHERE (status = 'provided'::text);
 
 CREATE INDEX evidence_waiting ON evidence USING btree (source_kind, source, due_at, id) WHERE (status = ANY (ARRAY['asked'::text, 'overdue'::text]));
+
+CREATE INDEX external_cases_awaited ON external_cases USING btree (applicant, changed_at, number) WHERE (status = ANY (ARRAY['correction_requested'::text, 'provisionally_accepted'::text]));
 
 CREATE INDEX external_cases_by_time ON external_cases USING btree (submitted_at) INCLUDE (department, region);
 

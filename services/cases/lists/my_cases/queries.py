@@ -44,6 +44,8 @@ MAX_AT_FIRST: Final = 10
 FEW_UNDER_WAY: Final = 3
 MAX_UNDER_WAY: Final = 20
 MAX_DONE: Final = 10
+MAX_EXTERNAL: Final = 3
+"""How many external cases "my cases" opens with. More would slow the page by over a tenth. It links to the others."""
 MAX_OFFERS: Final = 4
 
 FETCHED_WITHIN: Final = timedelta(days=180)
@@ -111,7 +113,7 @@ def list_by_state(
         ready_offset=max(ready_page - 1, 0) * MAX_WAITING,
         skipped_collections=list(NOTHING_TO_COLLECT),
     )
-    found = store.read_by_state(tx, whose, limits, MAX_DONE + 1)
+    found = store.read_by_state(tx, whose, limits, MAX_DONE + 1, MAX_EXTERNAL + 1)
     results = {
         row["number"]: {"form": row["result_form"], "valid_until": row["valid_until"]} if row["result_form"] else None
         for row in found["done"]
@@ -125,7 +127,7 @@ def list_by_state(
         "done": done,
     }
     if found["external"]:
-        by_state["external"] = describe_first(tx, found["external"], MAX_DONE)
+        by_state["external"] = describe_first(tx, found["external"], MAX_EXTERNAL)
     if len(found["ready"]) > max_ready:
         by_state["has_more_ready"] = True
     if companies:

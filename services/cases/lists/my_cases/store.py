@@ -150,6 +150,7 @@ _OVERVIEW: Final = _combine(
     declined=_SWITCHED_OFF,
     running=RUNNING_LIST,
     booked=_BOOKED,
+    # the index `external_cases_awaited` has the same condition
     external=select_listed(":max_under_way", f"status IN ({_listed(AWAITING)})"),
 )
 _BY_STATE: Final = _combine(
@@ -158,7 +159,7 @@ _BY_STATE: Final = _combine(
     under_way=_UNDER_WAY,
     records=_DOCUMENT_RECORDS,
     done=_DONE,
-    external=select_listed(":max_done"),
+    external=select_listed(":max_external"),
 )
 _AT_COUNTER: Final = _combine(
     "at_counter", **_WAITING, under_way=_UNDER_WAY, external=select_listed(":max_under_way", _IS_OPEN)
@@ -222,9 +223,9 @@ def read_overview(
     return _read(_OVERVIEW, tx, whose, limits, offered=list(offered), holders=[whose.applicant, *principals])
 
 
-def read_by_state(tx: Transaction, whose: Scope, limits: Limits, max_done: int) -> Row:
+def read_by_state(tx: Transaction, whose: Scope, limits: Limits, max_done: int, max_external: int) -> Row:
     """Return what "my cases" needs. The rows in `done` have the form and the last day of their valid result."""
-    return _read(_BY_STATE, tx, whose, limits, max_done=max_done)
+    return _read(_BY_STATE, tx, whose, limits, max_done=max_done, max_external=max_external)
 
 
 def read_at_counter(tx: Transaction, whose: Scope, limits: Limits) -> Row:

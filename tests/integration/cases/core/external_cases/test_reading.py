@@ -4,6 +4,7 @@ import json
 import uuid
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from sqlalchemy import text
@@ -14,7 +15,7 @@ from onehall.contracts.errors import ExternalCaseRemoved, NotFound, NotPermitted
 from onehall.contracts.events import AccountsJoined, RectificationAppealed, RectificationOpened
 from services.cases import account_erasure, account_merge
 from services.cases.casework.rectification_event_handler import handle_rectification
-from services.cases.lists.my_cases.queries import list_by_state
+from services.cases.lists.my_cases.queries import get_overview, list_by_state
 from tests.support.cases.driver import CLERK, NOW, OFFICER, SUPERVISOR
 from tests.support.cases.external_cases import ITEM, SITE, SiteDriver
 from tests.support.checks.sql_counter import counting
@@ -25,12 +26,12 @@ URL = "https://tax.example/cases/81"
 COPY = """
     INSERT INTO external_cases
     SELECT copy.* FROM external_cases AS e, generate_series(1, 7000) AS n, jsonb_populate_record(e, jsonb_build_object(
-        'number', e.number || n, 'key', e.number || n,
+        'number', e.number || n, 'key', e.number || n, 'status', 'accepted',
         'applicant', CASE WHEN n % 7 = 0 THEN e.applicant ELSE md5(CAST(n % 1001 AS text)) END
     )) AS copy
     WHERE e.number = :number
 """
-"""A thousand copies for the applicant, and a few for each of many other people."""
+"""A thousand accepted copies for the applicant, and a few for each of many other people."""
 ROWS_READ = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'external_cases'"
 
 
@@ -131,12 +132,12 @@ def test_lists_begin_with_the_last_changed_and_reach_every_case(site):
     assert "external" not in site.call("list_by_state")
     numbers = [site.report_new(at=NOW - timedelta(days=count // 2)) for count in range(11, -1, -1)][::-1]
     first = site.call("list_by_state")["external"]
-    assert ([row["number"] for row in first["items"]], first["has_more"]) == (numbers[:10], True)
+    assert ([row["number"] for row in first["items"]], first["has_more"]) == (numbers[:3], True)
     for entrypoint in ("list_external_cases", "list_own_external_cases"):
         one = site.call(entrypoint, None, 7)
         two = site.call(entrypoint, one["next"], 7)
         assert ([row["number"] for row in one["items"] + two["items"]], two["next"]) == (numbers, None)
-    assert site.call("list_external_cases", None, 10)["items"] == first["items"]
+    assert site.call("list_external_cases", None, 3)["items"] == first["items"]
 
 
 @pytest.mark.parametrize(
@@ -153,17 +154,31 @@ def test_external_cases_add_no_statement_to_a_list(site, call):
     assert len(set(counts)) == 1
 
 
-def test_my_applications_reads_one_page_of_a_thousand_cases(site, number):
+def read_among_a_thousand(site, number, query):
+    """Return the query's result, and how many external cases the database has read for it."""
     site.sql(COPY, number=number)
     site.sql("ANALYZE external_cases")
     with site.transaction() as tx:
         # A write begins the transaction, within which the counters are not reset.
         tx.session.execute(text("DELETE FROM removed_external_cases WHERE false"))
         before = tx.session.execute(text(ROWS_READ)).scalar_one()
-        assert list_by_state(tx)["external"]["has_more"]
+        result = query(tx)
         rows_read = tx.session.execute(text(ROWS_READ)).scalar_one() - before
     site.sql("DELETE FROM external_cases WHERE number LIKE :number || '%'", number=number)
-    assert 10 < rows_read < 20
+    return result, rows_read
+
+
+def test_my_applications_reads_one_page_of_a_thousand_cases(site, number):
+    by_state, rows_read = read_among_a_thousand(site, number, list_by_state)
+    assert (len(by_state["external"]["items"]), by_state["external"]["has_more"]) == (3, True)
+    assert 3 < rows_read < 10
+
+
+def test_the_home_page_reads_only_the_awaited_one_of_a_thousand_cases(site, number):
+    site.report(2, "submitted", "correction_requested")
+    overview, rows_read = read_among_a_thousand(site, number, partial(get_overview, age=None))
+    assert [row["number"] for row in overview["external"]["items"]] == [number]
+    assert 0 < rows_read < 10
 
 
 def test_the_export_is_only_for_the_person(site, number):
