@@ -79,6 +79,15 @@ def test_ending_a_session_or_app_needs_confirmation(
     assert rpc.of(f"identity.{call}") == [arguments]
 
 
+@pytest.mark.parametrize(("scope", "is_said"), [("cases:report", True), ("cases", False)])
+def test_removing_a_reporting_sites_access_says_that_listed_cases_still_get_updates(scope: str, is_said: bool) -> None:
+    app = APP | {"scopes": ["openid", scope]}
+    _, gateway = client_with(**{"identity.get_app": {"app": app, "mandates": []}})
+    confirmation = gateway.post(END, data={"what": "app", "id": "rp<1>"}, headers=SAME_ORIGIN)
+    assert confirmation.status_code == 200
+    assert ("already listed still get updates" in confirmation.text) is is_said
+
+
 GIVEN = {
     "id": "m-1",
     "kind": "authorisation",
