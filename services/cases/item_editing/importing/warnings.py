@@ -47,8 +47,9 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
         report.warn_of_directory("hidden rows were left out, so no service counts as missing from the list")
     _report_skipped(checked, is_preview=is_preview)
     before = {item.code: item.description for item in checked.catalogue.all()}
+    skipped = checked.plan.skipped
     for source in read.sources:
-        if source["code"] not in checked.plan.skipped:
+        if source["code"] not in skipped:
             _warn_of_gaps(report, read.lines[source["code"]], source, before.get(source["code"], {}))
             if additions := checked.plan.links.additions.get(source["code"]):
                 _warn_of_additions(report, read.lines[source["code"]], source, additions)
