@@ -16,6 +16,7 @@ from sqlalchemy.engine import Engine
 from chassis.db import job_scheduler, startup_log
 from chassis.domain import opening_hours, places_file
 from chassis.domain.working_days import day_of
+from cli.common import city_context
 from cli.doctor import tables
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import empty_directory
@@ -234,6 +235,8 @@ def test_a_places_file_wins_until_it_is_moved_in(cases_database, servers, run, t
 
     for name, value in servers.environment.items():
         monkeypatch.setenv(name, value)
+    # the import would add the departments of the staff that other tests have left
+    monkeypatch.setattr(city_context, "in_use", lambda: NOBODY)
 
     def findings(has_file):
         for process in ("cases", "rating"):

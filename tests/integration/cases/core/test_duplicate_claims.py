@@ -103,13 +103,18 @@ def test_a_duplicate_invoice_is_flagged_whoever_files_it(city, invoice):
 
 
 def test_the_shipped_refund_tells_invoices_apart_by_their_codes(city):
+    def file_without_code(number):
+        form = city.example(REFUND, invoice_number=number, id_number=new_id_number())
+        del form["invoice_code"]
+        return city.file(REFUND, form=form)
+
     number = f"00{secrets.randbelow(9 * 10**7) + 10**7}"
     first = city.file(REFUND, invoice_number=number, invoice_code="51060126")
     other = city.file(REFUND, invoice_number=number, invoice_code="51060226")
     assert city.duplicates(other) == []
-    in_one_field = city.file(REFUND, invoice_number=f"51060126{number}")
+    in_one_field = file_without_code(f"51060126{number}")
     assert city.duplicates(in_one_field) == [first]
-    assert city.duplicates(city.file(REFUND, invoice_number=number)) == [in_one_field, other, first]
+    assert city.duplicates(file_without_code(number)) == [in_one_field, other, first]
 
 
 def list_warnings(city, number, confirmed):
