@@ -23,6 +23,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence_sources import agreement_commands, type_sources
 from services.cases.documents.evidence_sources.agreements import Terms
 from tests.support.cases.driver import Driver
+from tests.support.cases.external_cases import SiteDriver
 from tests.support.cases.step_rules import item_with
 from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import with_check_digit
@@ -52,6 +53,7 @@ class Hall:
         calls.answers["rating.write_message"] = {"id": subject, "department": "civil-affairs", "due_on": "2026-03-09"}
         self._client = make_gateway_client(calls)
         self._driver = Driver(database, Actor(subject, "web")).given(now=None)
+        self.site = SiteDriver(database, Actor(subject, "web"))
         self.description = Description(api_document())
         self.citizen = self.person(sub=subject)
         self.clerk = self.person(sub="carol", roles=["clerk"], channel="hall")
@@ -259,6 +261,12 @@ def have_a_child(hall: Hall) -> None:
     hall.citizen.post(f"{path}/actions", action="withdraw")
 
 
+def read_a_reported_case(hall: Hall) -> None:
+    number = hall.site.report_new("submitted", "approved")
+    assert [row["number"] for row in hall.citizen.get("/external-cases")["items"]] == [number]
+    hall.citizen.get(f"/cases/{number}/external")
+
+
 @pytest.mark.slow
 def test_every_response_about_cases_conforms_to_openapi(hall: Hall) -> None:
     for story in (search_items, fill_in_drafts, have_a_case_decided, have_evidence_fetched, have_a_child):
@@ -266,6 +274,7 @@ def test_every_response_about_cases_conforms_to_openapi(hall: Hall) -> None:
     record_an_inspection(hall)
     choose_a_linked_document(hall)
     object_to_a_certificate(hall)
+    read_a_reported_case(hall)
     assert hall.description.giving_json(ABOUT_CASES) - hall.description.answered == set()
 
 
