@@ -299,7 +299,7 @@ def test_a_database_with_people_and_without_the_demo_is_a_real_one(run, identity
 
 def test_a_user_can_be_added_by_an_os_user_without_a_name(run, new_id, monkeypatch):
     def without_name():
-        raise KeyError("getpwuid(): uid not found: 10001")
+        raise OSError("No username set in the environment")
 
     monkeypatch.setattr("getpass.getuser", without_name)
     monkeypatch.delenv("SUDO_USER", raising=False)
