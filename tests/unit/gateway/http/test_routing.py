@@ -9,7 +9,7 @@ from starlette.routing import Match
 from gateway.server.app import ROUTE_INDEX
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 
-WORDS = {"uuid": "0b9d4c0e-6f43-4f6c-8f43-3f0b6a1c2d3e", "id": "1", "code": "OH-1", "key": "holders-k3"}
+WORDS = {"uuid": "0b9d4c0e-6f43-4f6c-8f43-3f0b6a1c2d3e", "id": "1", "code": "OH-1", "key": "holders-k3", "path": "T/81"}
 
 
 def _sample_path(path):
