@@ -183,7 +183,10 @@ class Case:
     @property
     def offices(self) -> tuple[tuple[str, str], ...]:
         """Return the competent and the handling department, each with the region."""
-        return tuple((department, self.region) for department in dict.fromkeys((self.department, self.handled_by)))
+        competent = (self.department, self.region)
+        if self.handled_by == self.department:
+            return (competent,)
+        return (competent, (self.handled_by, self.region))
 
     def handed_over(self, successors: Successors) -> Case:
         """Return the case with the departments that have it today. This is for reading, and is never saved."""

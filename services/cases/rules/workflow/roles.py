@@ -174,7 +174,7 @@ def roles_of(actor: Actor, case: Case) -> tuple[str, ...]:
     if is_api_client(actor):
         return (PROGRAM,) if in_department and actor.has_scope("cases") else ()
     held = {CLERK: can_serve(actor, case), OFFICER: in_department}
-    case_roles = tuple(role for role in actor.roles_here if held.get(role))
+    case_roles = tuple(filter(held.get, actor.roles_here))
     return case_roles or ((ADVISER,) if is_adviser(actor, case) else ())
 
 
