@@ -267,7 +267,7 @@ routes:
   POST /cases/{number}/declarations: {names: case, may: applicant, sends: {_declare: x}}
   POST /cases/{number}/declarations/check: {names: result, may: officers, sends: {outcome: x}}
   POST /cases/{number}/second-officer: {names: result, may: officers}
-  GET /cases/{number}/proposal: {names: case}
+  GET /cases/{number}/proposal: {names: case, tells: whom-to-ask}
   POST /cases/{number}/proposal:
     - {names: case, may: officers, sends: {does: pass}}
     - {names: case, may: officers, sends: {does: sign}}

@@ -2,11 +2,19 @@
 
 from __future__ import annotations
 
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
 from services.cases.core.proposal import Proposal
 from services.cases.core.signing.waiting_level import list_named
 from services.cases.core.transaction import Transaction
-from services.cases.rules.workflow import roles
+from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
+
+
+def require_officer(actor: Actor, action: str) -> None:
+    """This is for actions on several cases, each of which has its own check."""
+    if not (roles.is_staff(actor) and actor.has_role(states.OFFICER)) or roles.is_api_client(actor):
+        raise NotPermitted(action)
 
 
 def is_officer_in_person(tx: Transaction, case: Case) -> bool:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from chassis.domain.responses.proposals import MAX_SIGNED_AT_ONCE, ProposalsToSign, ProposalToSign, SigningView
-from onehall.contracts.errors import NotPermitted
 from services.cases.casework.signing import access
 from services.cases.casework.signing.views import ProposalPresenter
 from services.cases.core import access_log
@@ -12,7 +11,6 @@ from services.cases.core.signing import proposal_store, waiting_level
 from services.cases.core.signing.requirement import find_requirement
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
-from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
 
@@ -45,8 +43,7 @@ def describe_signing(tx: Transaction, case: Case) -> SigningView | None:
 
 def list_proposals_to_sign(tx: Transaction) -> ProposalsToSign:
     """The access to each case is logged. Raise `NotPermitted` for anybody but officers."""
-    if not (roles.is_staff(tx.actor) and tx.actor.has_role(states.OFFICER)) or roles.is_api_client(tx.actor):
-        raise NotPermitted("list_proposals_to_sign")
+    access.require_officer(tx.actor, "list_proposals_to_sign")
     together: list[tuple[Proposal, Case]] = []
     single: list[tuple[Proposal, Case]] = []
     for proposal, case in proposal_store.list_awaiting_signature(tx):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from chassis.domain.responses.proposals import MAX_SIGNED_AT_ONCE, ChosenProposal, ProposalOutcome, ProposalOutcomes
 from chassis.runtime.rpc import rpc
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted, UnreadableForm
-from services.cases.casework.signing import commands, proposing, queries
+from services.cases.casework.signing import access, commands, proposing, queries
 from services.cases.core.base import CasesBase, rpc_in_transaction
 
 
@@ -20,6 +20,7 @@ class SigningEntrypoints(CasesBase):
     @rpc
     def sign_proposals(self, proposals: list[ChosenProposal], name: str | None = None) -> ProposalOutcomes:
         """Sign each in a transaction of its own, so that one outdated proposal stops no other."""
+        access.require_officer(self.actor, "sign_proposals")
         if len(proposals) > MAX_SIGNED_AT_ONCE:
             raise InvalidInput([Fault(pointer="/proposals", rule="maxItems", value=MAX_SIGNED_AT_ONCE)])
         return ProposalOutcomes(items=[self._sign_chosen(chosen, name) for chosen in proposals])

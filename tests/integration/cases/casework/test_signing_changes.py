@@ -8,6 +8,7 @@ import pytest
 
 from chassis.domain import staff_posts
 from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import NotPermitted
 from onehall.contracts.events import AccountsJoined, StaffLeft
 from services.cases import account_merge
 from services.cases.core.for_whom.domain import BankAccount
@@ -172,6 +173,9 @@ def test_twenty_are_signed_at_once_on_the_next_day(office):
         number = office.apply("changing-issue", place="北街5号")
         chosen.append({"number": number, "id": propose(office, number)})
     office.now += DAY
-    assert {row["outcome"] for row in office.call("sign_proposals", chosen)["items"]} == {"gone"}
+    with pytest.raises(NotPermitted):
+        office.call("sign_proposals", chosen)
+    not_signer = office.call("sign_proposals", chosen, actor=SUPERVISOR)
+    assert {row["outcome"] for row in not_signer["items"]} == {"gone"}
     outcomes = office.call("sign_proposals", chosen, actor=SIGNER)["items"]
     assert [row["outcome"] for row in outcomes] == ["signed"] * 20
