@@ -207,9 +207,11 @@ class Ledger:
         notified = Counter(event_id for (event_id,) in rows)
         invited = self._ids_of_ratings(committed)
         types = {event["id"]: event["type"] for events in committed.values() for event in events}
+        # a release's stored cases become overdue as the calendar moves on, and that message is for supervisors
+        escalated = {key for key, name in types.items() if name == "case.escalated"}
         wrong = [
             (types.get(key), notified[key])
-            for key in expected | notified.keys() - invited
+            for key in expected | notified.keys() - invited - escalated
             if notified[key] != (key in expected)
         ]
         assert not wrong, f"these events have another number of messages than they should: {wrong[:9]}"
