@@ -7,12 +7,13 @@ from datetime import UTC, datetime, timedelta
 from tests.journeys.browser import Api
 from tests.journeys.catalogue import ID_CARD, INSPECTION, Listed
 from tests.journeys.channels import WEB
-from tests.journeys.city import City
+from tests.journeys.city import DEPARTMENT, PASSWORD, REGION, City
 from tests.journeys.dimensions import Combination
 from tests.journeys.model import Agent, Company, Journey, Person
 from tests.journeys.offer_lists import offer
 from tests.journeys.records import take_proof
 from tests.journeys.story import arrive
+from tests.support.e2e.reporting_site import ReportingSite
 from tests.support.factories.sample_files import picture
 
 _PHOTO = ("photo.jpg", picture("JPEG", (300, 400)))
@@ -27,7 +28,6 @@ UNTRACED = {
     "identity.ceremonies",
     "identity.claim_notices",
     "identity.code_factors",
-    "identity.consents",
     "identity.device_authorizations",
     "identity.endpoints",
     "identity.logout_notices",
@@ -83,6 +83,7 @@ def leave_traces(city: City, journey_id: str) -> Journey:
         _begin_draft(journey, city.api(membership))
         _act_for_relative(journey)
         _use_account(journey, decided)
+        _apply_at_another_site(city, filer.person)
     else:
         offer(city, Listed().publish(city).code, filer.person)
     return journey
@@ -95,6 +96,12 @@ def _claim_company(city: City, person: Person) -> None:
     city.register(representative)
     city.confirm_company(company, representative)
     city.confirm_company(company, person)
+
+
+def _apply_at_another_site(city: City, person: Person) -> None:
+    site = ReportingSite(city.site.base, city.run, DEPARTMENT, REGION)
+    site.sign_in(city.browser(person).http, person.username, PASSWORD)
+    site.report("submitted").raise_for_status()
 
 
 def _begin_draft(journey: Journey, api: Api) -> None:
