@@ -40,7 +40,7 @@ class ExternalSite:
     def host(self) -> str:
         return urlsplit(self.url).hostname or ""
 
-    def has_origin_of(self, url: str) -> bool:
+    def has_same_origin(self, url: str) -> bool:
         """Return whether a URL is well-formed, and has the scheme, host and port of this site."""
         if find_url_problem(url, is_demo=True):
             return False
@@ -56,7 +56,11 @@ class ExternalSite:
             return target or self.url
         parts = urlsplit(self.url)
         # The site's own parameters keep their spelling, because some sites encode them in GBK.
-        query = [each for each in parts.query.split("&") if each and each.partition("=")[0] not in _LOGIN_PARAMETERS]
+        query = []
+        for parameter in parts.query.split("&"):
+            name = parameter.partition("=")[0]
+            if parameter and name not in _LOGIN_PARAMETERS:
+                query.append(parameter)
         query.append(urlencode({"iss": issuer}))
         target = target or dict(parse_qsl(parts.query)).get("target_link_uri")
         if target:

@@ -39,7 +39,7 @@ class Progress:
     def last(self) -> Step:
         return self.steps[-1]
 
-    def has_status_of(self, other: Progress) -> bool:
+    def has_same_status(self, other: Progress) -> bool:
         return self.last.status == other.last.status and self.last.decision == other.last.decision
 
 

@@ -72,7 +72,7 @@ def _create(tx: Transaction, report: _Report) -> ExternalReceipt:
     site = access.find_own_site(tx.actor, item)
     if site is None or item.is_withdrawn:
         raise NotPermitted("report_external_case", OTHER_SITE)
-    if not site.has_origin_of(report.content.url):
+    if not site.has_same_origin(report.content.url):
         raise validation.describe_wrong_url(report.content.url, site)
     # The person is checked last, so that no other error depends on who has an account.
     if report.account is None or is_company(report.account):
@@ -108,7 +108,7 @@ def _update(tx: Transaction, stored: ExternalCase, report: _Report) -> ExternalR
         return _describe(stored, "unchanged")
     site = _choose_site(tx, stored, report)
     case = replace(stored, site=site, progress=report.progress, content=report.content)
-    if not report.progress.has_status_of(stored.progress):
+    if not report.progress.has_same_status(stored.progress):
         case = _announce_status(tx, case)
     store.save(tx, report.key, case)
     return _describe(case, "updated")
@@ -121,7 +121,7 @@ def _choose_site(tx: Transaction, stored: ExternalCase, report: _Report) -> Exte
         raise NotPermitted("report_external_case", OTHER_SITE)
     current = access.find_own_site(tx.actor, report.item) or stored.site
     for site in (current, stored.site):
-        if site.has_origin_of(report.content.url):
+        if site.has_same_origin(report.content.url):
             return site
     raise validation.describe_wrong_url(report.content.url, current)
 

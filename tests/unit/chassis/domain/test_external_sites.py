@@ -65,4 +65,4 @@ def test_a_client_gets_the_issuer_and_keeps_its_parameters_and_fragment():
     ],
 )
 def test_the_origin_is_scheme_host_and_port(url, is_same):
-    assert ExternalSite("https://tax.example/apply", NAME).has_origin_of(url) is is_same
+    assert ExternalSite("https://tax.example/apply", NAME).has_same_origin(url) is is_same
