@@ -1,4 +1,4 @@
-"""Each row of docs/develop/threats.md and docs/integrate/api/errors.md has a test that is marked with it."""
+"""Each row of tests/attacks.md and tests/bad_inputs.md has a test that is marked with it."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
 """`python -m tests.harness.attacks WORD …` lists the attacks and wrong inputs with these words, and their tests.
 
-The tests are marked with their rows in docs/develop/threats.md (`attack`) and docs/integrate/api/errors.md
-(`bad_input`).
+The tests are marked with their rows in tests/attacks.md (`attack`) and tests/bad_inputs.md (`bad_input`).
 """
 
 from __future__ import annotations
@@ -15,7 +14,7 @@ from pathlib import Path
 
 from tests.support.repository import ROOT, find_files
 
-PAGES = {"attack": ROOT / "docs/develop/threats.md", "bad_input": ROOT / "docs/integrate/api/errors.md"}
+PAGES = {"attack": ROOT / "tests/attacks.md", "bad_input": ROOT / "tests/bad_inputs.md"}
 LINK = re.compile(r"\[([^]]+)\]\([^)]+\)")
 ROW = re.compile(r"^\| (.+?) \| .* \|$", re.MULTILINE)
 

@@ -1,6 +1,6 @@
 """Bad input about cases, over the API as anybody sends it: a clear error response, and nothing half saved.
 
-The rows of docs/integrate/api/errors.md.
+The rows of tests/bad_inputs.md.
 """
 
 from __future__ import annotations

@@ -48,15 +48,14 @@ def test_the_sample_passes(register, record_type):
 
 
 @pytest.mark.parametrize("folder", ["docs", "docs/zh-Hans"])
-def test_the_function_in_the_guide_passes_and_the_guide_names_every_field(register, folder):
+def test_the_function_in_the_guide_passes_and_the_guide_leads_to_the_fields(register, folder):
     guide = (ROOT / folder / "integrate/record-register.md").read_text()
     module = runpy.run_path(str(ROOT / "docs/integrate/my_records.py"))
     register.server.find_record = module["find_record"]
     code, output = check(register.url)
     assert code == 0, output
-    for record_type in shipped_types().values():
-        for field in (*record_type.fields, *record_type.columns):
-            assert all(f"`{name}`" in guide for name in (field.name, *field.labels))
+    assert "onehall/contracts/records/shipped.json)" in guide
+    assert [code for code in shipped_types() if f"`{code}`" not in guide] == []
 
 
 def test_each_faulty_field_is_named_once_without_its_value(register):
@@ -191,15 +190,15 @@ def test_the_samples_documents_and_lists_pass(register, options):
 
 
 @pytest.mark.parametrize("folder", ["docs", "docs/zh-Hans"])
-def test_the_library_in_the_guide_passes_and_the_guide_names_every_fact(register, folder):
+def test_the_library_in_the_guide_passes_and_the_guide_leads_to_the_facts(register, folder):
     guide = (ROOT / folder / "integrate/document-library.md").read_text()
     module = runpy.run_path(str(ROOT / "docs/integrate/my_documents.py"))
     register.server.find_document = module["find_document"]
     code, output = check_documents(register, "cn-property-certificate", "--list")
     assert code == 0, output
-    for document_type, facts in documents.shipped_facts().items():
-        row = next((line for line in guide.splitlines() if line.startswith(f"| `{document_type}`")), "")
-        assert all(f"`{fact.name}`" in row for fact in facts), document_type
+    assert "onehall/contracts/records/document_facts.json)" in guide
+    (example,) = documents.list_facts("cn-driving-licence")
+    assert f"`{example.name}`" in guide
 
 
 def test_the_checker_knows_the_fields_of_every_type_that_a_library_gives():

@@ -9,14 +9,15 @@ from tests.support.checks.markdown import files
 from tests.support.repository import ROOT
 
 GLOSSARY = "docs/glossary.md"
-EXEMPT = (GLOSSARY, "docs/develop/words.md", "docs/staff/", "docs/editors/")
+WORDS = "docs/develop/words.md"
+EXEMPT = (GLOSSARY, WORDS, "docs/staff/", "docs/editors/")
 """The lists of words themselves, and the pages that use the words of the user interface."""
 
 CODE_OR_LINK_TARGET = re.compile(r"`[^`]+`|\]\([^)]+\)")
 
 
 def banned_words() -> list[str]:
-    table = (ROOT / GLOSSARY).read_text().partition("\n## Technical terms\n")[2]
+    table = (ROOT / WORDS).read_text().partition("\n## Technical terms\n")[2]
     _header, *cells = re.findall(r"\| ([^|\n]+) \|$", table, re.MULTILINE)
     return [word for cell in cells for word in cell.split(", ")]
 

@@ -1,6 +1,7 @@
 """The tables `external_cases` and `removed_external_cases`.
 
 A removed case leaves its key and its number, which name nobody. So a late or repeated report cannot bring it back.
+Closing an account leaves the same, so the site cannot tell a closed account from a removed case.
 """
 
 from __future__ import annotations

@@ -7,6 +7,8 @@ press a button.
 The owner also gets a notice when a recovery begins. Disputing that notice stops the recovery, but does not lock the
 password. Otherwise a thief who has stolen the mailbox could lock the owner out, by starting a recovery and then
 disputing it.
+
+A clerk can be deceived, so the owner can also dispute a recovery by a clerk, but only once.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Attacks on the provider that no other file of tests is about. docs/develop/threats.md lists them all."""
+"""Attacks on the provider that no other file of tests is about. tests/attacks.md lists them all."""
 
 from __future__ import annotations
 
