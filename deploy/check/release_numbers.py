@@ -2,6 +2,8 @@
 
 Whoever reads the services should not have to learn their history. Migrations and `cli/upgrade` are about history, and
 may name releases. A release looks like any decimal number, so the words around it decide.
+
+The manual describes today's product. Only `HISTORY_PAGES` may name an earlier release.
 """
 
 from __future__ import annotations
@@ -15,6 +17,8 @@ from typing import Final
 from deploy.check.references import read_files
 
 FOLDERS: Final = ("services", "gateway", "chassis")
+HISTORY_PAGES: Final = ("CHANGELOG.md", "upgrade.md", "compatibility.md", "releases.md", "figures.md")
+"""The names of pages, in either language."""
 
 _NUMBER: Final = re.compile(r"(?<![\w./:-])v?(?P<release>\d+\.\d+)(?:\.[\dx]+)?(?![\w%]|\.\d)", re.ASCII)
 _LINE_BREAK: Final = re.compile(r"\s*\n\s*(?:(?:#|//|--|\*) )?")
@@ -33,7 +37,7 @@ _AFTER_TIME_OR_DATA: Final = re.compile(
 )
 _BEFORE_HISTORY: Final = re.compile(
     r" (?:(?:or|and) (?:older|earlier|later|newer)|(?:has |have )?(?:stored|saved|recorded|written|published)"
-    r"|wrote|did|had|knew)\b| ?(?:版|之前|以前)"
+    r"|wrote|did|had|knew)\b| ?(?:版|之前|以前|之后|以后|起|升级|[及或]更[早高新])"
 )
 _AFTER_NAME: Final = re.compile(r"(?:[A-Z][\w+-]*|`[^`]+`) (?:version )?$")
 """The name of a protocol or a library, as in `OAuth 2.0`."""
@@ -74,7 +78,21 @@ def read_sources(root: Path) -> dict[str, str]:
     return sources
 
 
+def read_manual(root: Path) -> dict[str, str]:
+    pages = {}
+    for page in sorted([*root.glob("*.md"), *root.glob("docs/**/*.md")]):
+        if page.name not in HISTORY_PAGES:
+            pages[page.relative_to(root).as_posix()] = page.read_text("utf-8")
+    return pages
+
+
+def find_history(root: Path) -> Iterator[str]:
+    current, *earlier = list_releases(root)
+    yield from find_release_numbers(read_sources(root), [current, *earlier])
+    yield from find_release_numbers(read_manual(root), earlier)
+
+
 if __name__ == "__main__":
-    if found := list(find_release_numbers(read_sources(Path()), list_releases(Path()))):
+    if found := list(find_history(Path())):
         advice = "Say what the stored value means, or convert it in a migration. History belongs in the changelog."
         sys.exit("\n".join([*found, advice]))
