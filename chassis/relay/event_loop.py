@@ -63,6 +63,9 @@ class EventLoop:
     def call_when_readable(self, fileno: int, callback: Callable[..., None]) -> None:
         self._ioloop.add_handler(fileno, callback, self._ioloop.READ)
 
+    def stop_watching(self, fileno: int) -> None:
+        self._ioloop.remove_handler(fileno)
+
     def open_channel(
         self, on_confirm: Callable[[Any], None], on_return: Callable[..., None], then: Callable[[Any], None]
     ) -> None:

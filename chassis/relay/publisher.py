@@ -43,7 +43,25 @@ POLL_SECONDS = 5.0
 """How often the relay reads the outbox table without a notification of new rows. Usually a notification wakes it, but
 one may be lost with its connection."""
 
+PAUSE_EACH = 0.01
+MAX_PAUSE = 0.05
+"""The pause after a read, in seconds: for each further transaction whose events it has found, and at most. A batch
+costs the relay, the broker and the consumers little more than one event does."""
+
 _ENDED = AMQPConnectionError("the term as leader has ended")
+
+
+def pause_after(rows: Sequence[Row]) -> float:
+    """Return for how many seconds new events are collected after these were read.
+
+    There is no pause while the relay keeps up with single commits, nor while it works off a backlog. Below 100 commits
+    a second, each pause is shorter than the one before.
+    """
+    if not rows or len(rows) == BATCH:
+        return 0.0
+    # the events of a transaction have the same time
+    transactions = len({row.created_at for row in rows})
+    return min(MAX_PAUSE, (transactions - 1) * PAUSE_EACH)
 
 
 class Publisher:
@@ -59,6 +77,7 @@ class Publisher:
 
         self._may_have_unread = True
         self._is_reading = False
+        self._is_collecting = False
         self._in_flight: Confirms[Row] = Confirms()
         self._confirmed: list[Row] = []
         self._marking: list[Row] = []
@@ -68,6 +87,7 @@ class Publisher:
         self._exchange = topology.exchange(source)
         self._store = store
         self._listener = listener
+        self._listener_socket = listener.fileno()
         self._spans = PublishSpans()
         self._loop = EventLoop(amqp_uri, on_open=self._on_connection_open)
         self._replay_channel = ReplayChannel(self._loop.fail)
@@ -95,7 +115,7 @@ class Publisher:
             self._notify_paused(self._paused)
 
     def _can_read(self) -> bool:
-        if self._is_reading or self._paused is not None:
+        if self._is_reading or self._is_collecting or self._paused is not None:
             return False
         return self._may_have_unread and self._has_room_for_batch()
 
@@ -117,6 +137,19 @@ class Publisher:
         self._loop.connection.publish(self._channel, self._exchange, rows)
         if len(rows) == BATCH:
             self._may_have_unread = True
+        if seconds := pause_after(rows):
+            self._collect(seconds)
+        self._advance()
+
+    def _collect(self, seconds: float) -> None:
+        """Read nothing for a while. Notifications wait in their socket, so that each commit does not wake the relay."""
+        self._is_collecting = True
+        self._loop.stop_watching(self._listener_socket)
+        self._loop.call_later(seconds, self._end_collecting)
+
+    def _end_collecting(self) -> None:
+        self._is_collecting = False
+        self._loop.call_when_readable(self._listener_socket, self._on_notification)
         self._advance()
 
     def _on_confirm(self, frame: Any) -> None:
@@ -169,7 +202,7 @@ class Publisher:
 
     def _on_replay_channel_open(self, channel: Any) -> None:
         self._replay_channel.open(self._loop.connection, channel)
-        self._loop.call_when_readable(self._listener.fileno(), self._on_notification)
+        self._loop.call_when_readable(self._listener_socket, self._on_notification)
         self.ready.set()
         self._poll()
         BacklogMonitor(self._source, self._store, self._loop).measure()
