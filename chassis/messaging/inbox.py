@@ -12,7 +12,7 @@ A cursor without an id sees no conflict. Conflicts are kept for `onehall doctor`
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -41,10 +41,18 @@ class Receipt:
     successor: Envelope | None = None
 
 
+# WHERE false locks a cursor that exists, without changing or returning it
 _BEGIN = Prepared(
-    "begin_subject",
-    "INSERT INTO inbox_cursor (source, subject, sequence, event_id)"
-    " VALUES (:source, :subject, :sequence, :id) ON CONFLICT DO NOTHING RETURNING sequence",
+    "begin_subjects",
+    """
+    INSERT INTO inbox_cursor (source, subject, sequence, event_id)
+    SELECT source, subject, CASE WHEN first_id IS NULL THEN 0 ELSE 1 END, first_id
+    FROM unnest(CAST(:sources AS text[]), CAST(:subjects AS text[]), CAST(:first_ids AS text[]))
+        WITH ORDINALITY AS given (source, subject, first_id, place)
+    ORDER BY place
+    ON CONFLICT (source, subject) DO UPDATE SET sequence = 0 WHERE false
+    RETURNING source, subject, event_id
+    """,
 )
 # DO UPDATE and not DO NOTHING, because it locks the row and returns it, whether it existed or not
 _LOCK = text(
@@ -76,22 +84,63 @@ _UNPARK = text("DELETE FROM inbox_parked WHERE source = :source AND subject = :s
 _COUNT = text("SELECT count(*) FROM inbox_parked")
 
 
-def receive(session: Session, envelope: Envelope, handler: Handler) -> Receipt:
+class FirstEvents:
+    """Makes the cursors for all events of a transaction that are the first of their subject, with one statement.
+
+    It also locks the cursors of the other events. All are taken in one order, so that two transactions cannot deadlock.
+    Each of the `envelopes` must then be passed to `receive` in this transaction.
+    """
+
+    def __init__(self, session: Session, envelopes: Sequence[Envelope]) -> None:
+        first_ids: dict[tuple[str, str], str | None] = {}
+        for envelope in envelopes:
+            if _has_no_cursor(envelope):
+                continue
+            subject = (envelope.source, envelope.subject)
+            if envelope.sequence == 1 and first_ids.get(subject) is None:
+                first_ids[subject] = envelope.id
+            first_ids.setdefault(subject, None)
+        self._begun: set[tuple[str, str, str]] = set()
+        if not any(first_ids.values()):
+            return
+        subjects = sorted(first_ids)
+        values = {
+            "sources": [source for source, _ in subjects],
+            "subjects": [subject for _, subject in subjects],
+            "first_ids": [first_ids[subject] for subject in subjects],
+        }
+        for source, name, event_id in _BEGIN.execute(session, values):
+            self._begun.add((source, name, event_id))
+
+    def take(self, envelope: Envelope) -> bool:
+        """Whether this event has made its cursor. It is true only once, because the event may have come twice."""
+        key = (envelope.source, envelope.subject, envelope.id)
+        if envelope.sequence != 1 or key not in self._begun:
+            return False
+        self._begun.remove(key)
+        return True
+
+
+def receive(session: Session, envelope: Envelope, handler: Handler, firsts: FirstEvents | None = None) -> Receipt:
     """Handle an event with `handler` if it is the next one of its subject. The handler's changes and the new cursor are
     committed together, or not at all.
 
     There is no cursor for an event that is the only one of its subject, or that may be handled in any order. Otherwise
     each such event would leave a row for ever. Its handler recognises a repeated event by its subject or its id.
+
+    Events that share a transaction share `firsts`, and come in the order of their sequences.
     """
     if _has_no_cursor(envelope):
         handler(session, envelope)
         return Receipt(Outcome.DONE)
-    key = _key(envelope)
-    if envelope.sequence == 1 and _BEGIN.execute(session, key).first():
+    if firsts is None:
+        firsts = FirstEvents(session, [envelope])
+    if firsts.take(envelope):
         # this event has just made the cursor. Whoever wants to park a successor waits for our commit, so none is parked
         # yet
         handler(session, envelope)
         return Receipt(Outcome.DONE)
+    key = _key(envelope)
     done, done_id = session.execute(_LOCK, key).one()
     if envelope.sequence == done and done_id not in (None, envelope.id):
         session.execute(_SAVE_CONFLICT, key)

@@ -48,6 +48,9 @@ ANY_OTHER = "*"
 Settle = Callable[[Any, Any, Any], tuple[Any, Any]]
 """A function that is called when a Nameko worker has ended. It gets the worker, its result and its error."""
 
+PREFETCH = 30
+"""How many events a queue delivers before we acknowledge one. As many may share a transaction."""
+
 _DEAD = "dead"
 _CONFLICT_ERROR = "SequenceConflict"
 _WAIT_SECONDS = 1.0
@@ -86,8 +89,7 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         self.connection = Connection(
             self.container.config["AMQP_URI"], heartbeat=self.container.config["HEARTBEAT"], connect_timeout=5
         )
-        # each queue delivers at most this many events before we acknowledge one
-        self._batcher = Batcher(self._handle, self.container.max_workers, self._in_greenlet)
+        self._batcher = Batcher(self._handle, PREFETCH, self._in_greenlet)
         for queue in self.queues:
             metrics.consumer_events.labels(service, queue.source, _DEAD)
         self.http.add_check("/healthz", self.is_alive)
@@ -163,11 +165,11 @@ class EventConsumer(SharedExtension, ResilientConsumer):
     # from message to worker
 
     def _on_first(self, queue: topology.Queue, reader: Any, message: Message) -> None:
-        """Handle the first message from a queue. At first the broker sends only one, and from now on as many as there
-        are workers. But if this message may have crashed a process before, it is handled alone."""
+        """Handle the first message from a queue. At first the broker sends only one, and from now on `PREFETCH`.
+        But if this message may have crashed a process before, it is handled alone."""
         if not topology.is_suspicious(message.delivery_info["redelivered"], message.headers):
             reader.on_message = functools.partial(self._on_message, queue)
-            self._channel_of(message).set_prefetch(reader, self.container.max_workers)
+            self._channel_of(message).set_prefetch(reader, PREFETCH)
         self._on_message(queue, message)
 
     def _on_message(self, queue: topology.Queue, message: Message) -> None:

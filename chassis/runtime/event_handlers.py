@@ -105,13 +105,14 @@ def handle_batch(service: Any, events: Sequence[tuple[str, Envelope]]) -> list[i
     """Handle a batch of events in one transaction. Each of the `events` has the name of the method that handles it."""
     receipts, contexts = [], []
     with _in_one_transaction(service) as session:
+        firsts = inbox.FirstEvents(session, [envelope for _, envelope in events])
         for name, envelope in events:
             request_context.enter(envelope.correlationid, envelope.traceparent)
             # `functools.wraps` keeps the method as it was written
             method = getattr(type(service), name).__wrapped__
             with _start_span(name, envelope) as span:
                 contexts.append(copy_context())
-                receipt = inbox.receive(session, envelope, functools.partial(method, service))
+                receipt = inbox.receive(session, envelope, functools.partial(method, service), firsts)
                 span.set_attributes({"onehall.outcome": receipt.outcome.value})
             receipts.append(receipt)
     with logs.buffered():

@@ -9,7 +9,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable, Sequence
 
-WINDOW_SECONDS = 0.1
+WINDOW_SECONDS = 0.05
 """For how many seconds work is collected after a batch was handed over."""
 
 

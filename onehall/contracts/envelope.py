@@ -11,6 +11,7 @@ from __future__ import annotations
 import json
 from dataclasses import dataclass, fields
 from datetime import UTC, datetime
+from functools import cache
 from typing import Any
 
 from onehall.contracts.events import EVENT_OF, EVENT_OF_TYPE, Event, SubscriptionTested
@@ -120,8 +121,13 @@ class Envelope:
         )
 
 
+@cache
+def _types_of_fields(event_class: type[Event]) -> dict[str, object]:
+    return {field.name: field.type for field in fields(event_class)}
+
+
 def _read_data(event_class: type[Event], data: dict[str, Any]) -> Event:
-    known = {field.name: field.type for field in fields(event_class)}
+    known = _types_of_fields(event_class)
     event = event_class(**{name: value for name, value in data.items() if name in known})
     for name, type_name in known.items():
         value = getattr(event, name)

@@ -6,7 +6,6 @@ import json
 from collections.abc import Sequence
 from dataclasses import dataclass, fields
 from datetime import date, datetime
-from functools import partial
 from typing import Any
 
 from sqlalchemy import (
@@ -28,7 +27,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID, insert
 
-from chassis.db.database import Session, at_end
+from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.observability import tracing
 from chassis.util import request_context
@@ -226,14 +225,25 @@ def backdate_deliveries(session: Session, notice: Notice) -> None:
     session.execute(update(deliveries).where(deliveries.c.event_id == notice.event_id).values(created_at=notice.at))
 
 
-def add_notification(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
+def add_notification(session: Session, notice: Notice, channels: Sequence[str]) -> None:
     """Add a message to a person's inbox, and a pending delivery for each of `channels` on which they want this topic.
-    Return whether there are new deliveries.
 
     `mail` in `channels` also stands for other channels that the recipient has chosen, such as text messages. Repeated
     calls add nothing. Deliveries about an escalation are not sent by themselves, but listed in a daily
     message by `services.notify.escalations`.
     """
+    _ADD_NOTIFICATION.execute_with_next(session, _describe_notification(notice, channels))
+    digests.plan_at_end(session)
+
+
+def try_add_notification(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
+    """Do the same as `add_notification`, and return whether there are new deliveries. This costs a round trip."""
+    added = _ADD_NOTIFICATION.execute(session, _describe_notification(notice, channels)).first()
+    digests.plan_at_end(session)
+    return added is not None
+
+
+def _describe_notification(notice: Notice, channels: Sequence[str]) -> dict[str, Any]:
     row = {name: getattr(notice, name) for name in _NOTICE_FIELDS}
     kind = kind_of(notice.event)
     about = {
@@ -250,13 +260,7 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str]) 
         "traceparent": tracing.current(),
     }
     traits = {"usual": list(DEFAULT_CHANNELS), "extra": list(EXTRA_CHANNELS), "by_hand": list(BY_HAND)}
-    values = row | about | traits | {"channels": list(channels)}
-    added = _ADD_NOTIFICATION.execute(session, values).scalars().all()
-    if preference_store.LISTED_MAIL in added:
-        # at the end and in order, because two transactions that notify the same people could otherwise wait for each
-        # other
-        at_end(session, notice.recipient, partial(digests.plan, recipient=notice.recipient))
-    return bool(added)
+    return row | about | traits | {"channels": list(channels)}
 
 
 def add_department_notification(session: Session, notice: Notice) -> None:

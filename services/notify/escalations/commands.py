@@ -321,7 +321,7 @@ def _choose_item(escalation: Escalation, subject: str) -> str | None:
 def _notify_one(
     session: Session, notice: messages.Notice, channels: Sequence[str], region: str | None, mornings: Mornings
 ) -> None:
-    if messages.add_notification(session, notice, channels):
+    if messages.try_add_notification(session, notice, channels):
         _plan(session, notice, region, mornings, is_department=False)
 
 

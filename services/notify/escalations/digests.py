@@ -82,5 +82,5 @@ def send(session: Session, due: Due) -> None:
     notice = store.Notice(digest, WORK_DIGEST, due.key, now)
     if due.data[_LISTED] == LISTED_CHAT:
         store.add_department_notification(session, notice)
-    elif not store.add_notification(session, notice, [MAIL]):
+    elif not store.try_add_notification(session, notice, [MAIL]):
         session.execute(_DROP, {"digest": digest})

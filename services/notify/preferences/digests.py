@@ -13,13 +13,20 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
-from chassis.db.database import Session
+from chassis.db.database import Session, at_end
+from chassis.db.prepared_statements import Prepared
 from services.notify.kinds.topics import DIGEST, DIGESTS
 from services.notify.preferences.domain import DAY, next_digest
 from services.notify.preferences.store import LISTED_MAIL
 
 DIGEST_MAIL = "digest-mail"
 
+# a new delivery is due at the time of its transaction, until `plan` moves it
+_NEW = Prepared(
+    "new_for_digests",
+    "SELECT DISTINCT recipient FROM deliveries"
+    " WHERE status = 'pending' AND channel = :listed AND next_attempt_at = now() ORDER BY recipient",
+)
 _WAITING = text(
     """
     SELECT p.digest, p.time_zone, min(d.created_at) AS since
@@ -44,6 +51,20 @@ _SEND = text(
     WHERE EXISTS (SELECT FROM listed)
     """
 )
+
+
+def plan_at_end(session: Session) -> None:
+    """Schedule the digests for all notifications that this transaction adds.
+
+    This is done at its end and in order, because two transactions that notify the same people could otherwise wait for
+    each other.
+    """
+    at_end(session, DIGEST, _plan_new)
+
+
+def _plan_new(session: Session) -> None:
+    for recipient in _NEW.execute(session, {"listed": LISTED_MAIL}).scalars().all():
+        plan(session, recipient)
 
 
 def plan(session: Session, recipient: str) -> None:

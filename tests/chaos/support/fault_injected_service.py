@@ -31,6 +31,8 @@ from onehall.contracts.events import CaseSubmitted, Event
 POISONED = "ONEHALL_POISONED"
 """A file with the numbers of the cases whose acceptance no handler survives."""
 
+type Firsts = inbox.FirstEvents | None
+
 
 class Poisoned(Exception):
     """What a faulty handler raises, each time."""
@@ -45,8 +47,10 @@ def without_parking() -> None:
     """An event is handled when it comes, and not again; its predecessor may not have been."""
     receive = inbox.receive
 
-    def receive_at_once(session: Session, envelope: Envelope, handler: inbox.Handler) -> inbox.Receipt:
-        receipt = receive(session, envelope, handler)
+    def receive_at_once(
+        session: Session, envelope: Envelope, handler: inbox.Handler, firsts: Firsts = None
+    ) -> inbox.Receipt:
+        receipt = receive(session, envelope, handler, firsts)
         if receipt.outcome is inbox.Outcome.PARKED:
             inbox.unpark(session, envelope)
             return _always_handle(session, envelope, handler)
@@ -60,13 +64,15 @@ def poisoned() -> None:
     topology.RETRY_DELAYS = (1,)
     receive = inbox.receive
 
-    def receive_unless_poisoned(session: Session, envelope: Envelope, handler: inbox.Handler) -> inbox.Receipt:
+    def receive_unless_poisoned(
+        session: Session, envelope: Envelope, handler: inbox.Handler, firsts: Firsts = None
+    ) -> inbox.Receipt:
         def handle(session: Session, envelope: Envelope) -> None:
             if envelope.type == "case.accepted" and envelope.subject in Path(os.environ[POISONED]).read_text().split():
                 raise Poisoned(envelope.subject)
             handler(session, envelope)
 
-        return receive(session, envelope, handle)
+        return receive(session, envelope, handle, firsts)
 
     inbox.receive = receive_unless_poisoned
 
@@ -87,7 +93,9 @@ def slow_to_commit() -> None:
     outbox.add = add_and_stop
 
 
-def _always_handle(session: Session, envelope: Envelope, handler: inbox.Handler) -> inbox.Receipt:
+def _always_handle(
+    session: Session, envelope: Envelope, handler: inbox.Handler, firsts: Firsts = None
+) -> inbox.Receipt:
     handler(session, envelope)
     return inbox.Receipt(inbox.Outcome.DONE)
 

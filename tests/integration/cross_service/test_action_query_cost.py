@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
+from chassis.messaging import inbox
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseSubmitted
 from services.cases.core.handling import assignable_officers
@@ -78,13 +79,24 @@ def test_query_count_of_a_staff_action(counter, before, actor, action, query_cou
     assert (len(statements), counter.events(number) - events_before) == (query_count, events)
 
 
-def test_query_count_of_the_consumers_of_a_filing(notify_database, rating_database):
-    """The test does not count one statement for each subscriber, which saves that the event was handled."""
-    facts = {"number": str(uuid.uuid4()), "item": ITEM, "department": "civil-affairs", "region": "511602"}
-    submitted = CaseSubmitted(**facts, kind="public-service", applicant=str(uuid.uuid4()))
-    envelope = Envelope(str(uuid.uuid4()), 1, NOW, "web", "citizen", submitted)
-    with counting(notify_database) as notify_statements, notify_database.transaction() as session:
-        notify_applicant(session, envelope)
-    with counting(rating_database) as rating_statements, rating_database.transaction() as session:
+@pytest.mark.parametrize("filings", [1, 30])
+def test_query_count_of_the_consumers_of_filings(notify_database, rating_database, filings):
+    """Each filing costs one statement. The round trips are those of the transaction, however many filings share it."""
+    envelopes = []
+    for _ in range(filings):
+        facts = {"number": str(uuid.uuid4()), "item": ITEM, "department": "civil-affairs", "region": "511602"}
+        submitted = CaseSubmitted(**facts, kind="public-service", applicant=str(uuid.uuid4()))
+        envelopes.append(Envelope(str(uuid.uuid4()), 1, NOW, "web", "citizen", submitted))
+
+    def count(database, handler):
+        with counting(database) as statements, database.transaction() as session:
+            firsts = inbox.FirstEvents(session, envelopes)
+            for envelope in envelopes:
+                inbox.receive(session, envelope, handler, firsts)
+        return len(statements), statements.trips
+
+    def on_served(session, envelope):
         save_encounter(rating_transaction(session), envelope)
-    assert (len(notify_statements), len(rating_statements)) == (1, 1)
+
+    assert count(notify_database, notify_applicant) == (filings + 2, 3)
+    assert count(rating_database, on_served) == (filings + 1, 2)

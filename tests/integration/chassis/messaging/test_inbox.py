@@ -37,17 +37,29 @@ class Subscriber:
         self.effects: dict[str, list[int]] = defaultdict(list)
 
     def deliver(self, envelope: Envelope) -> Outcome:
-        def handle(_: object, handled: Envelope) -> None:
-            # the cursor is locked here, so the list has the order in which the effects are committed
-            self.effects[handled.subject].append(handled.sequence)
-
         with self.database.transaction() as session:
-            receipt = inbox.receive(session, envelope, handle)
+            receipt = inbox.receive(session, envelope, self._handle)
+        self._deliver_successor(receipt)
+        return receipt.outcome
+
+    def deliver_together(self, envelopes: list[Envelope]) -> list[Outcome]:
+        envelopes = sorted(envelopes, key=lambda envelope: (envelope.subject, envelope.sequence))
+        with self.database.transaction() as session:
+            firsts = inbox.FirstEvents(session, envelopes)
+            receipts = [inbox.receive(session, envelope, self._handle, firsts) for envelope in envelopes]
+        for receipt in receipts:
+            self._deliver_successor(receipt)
+        return [receipt.outcome for receipt in receipts]
+
+    def _handle(self, _: object, handled: Envelope) -> None:
+        # the cursor is locked here, so the list has the order in which the effects are committed
+        self.effects[handled.subject].append(handled.sequence)
+
+    def _deliver_successor(self, receipt: inbox.Receipt) -> None:
         if receipt.successor is not None:
             self.deliver(receipt.successor)
             with self.database.transaction() as session:
                 inbox.unpark(session, receipt.successor)
-        return receipt.outcome
 
 
 @pytest.fixture
@@ -74,6 +86,32 @@ def test_another_event_with_the_sequence_of_the_cursor_is_a_conflict(subscriber,
     assert subscriber.deliver(replace(event(subject, last), id=str(uuid.uuid4()))) is Outcome.CONFLICT
     assert subscriber.deliver(event(subject, last)) is Outcome.DUPLICATE
     assert len(subscriber.effects[subject]) == last
+
+
+def test_a_batch_has_a_duplicate_a_conflict_and_a_successor_of_its_own_first_event(subscriber):
+    first = event(a_subject(), 1)
+    batch = [first, first, replace(first, id=str(uuid.uuid4())), event(first.subject, 2)]
+    assert subscriber.deliver_together(batch) == [Outcome.DONE, Outcome.DUPLICATE, Outcome.CONFLICT, Outcome.DONE]
+    assert subscriber.deliver_together(batch[:1]) == [Outcome.DUPLICATE]
+    assert subscriber.effects[first.subject] == [1, 2]
+
+
+def test_a_batch_with_a_first_event_releases_its_parked_successor(subscriber):
+    subject = a_subject()
+    assert subscriber.deliver_together([event(subject, 2), event(a_subject(), 1)]).count(Outcome.PARKED) == 1
+    subscriber.deliver_together([event(subject, 1), event(a_subject(), 1)])
+    assert subscriber.effects[subject] == [1, 2]
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_overlapping_batches_do_not_deadlock_and_give_each_effect_once_in_order(subscriber, seed):
+    subjects = [a_subject() for _ in range(20)]
+    events = 2 * [event(subject, sequence) for subject in subjects for sequence in (1, 2, 3)]
+    random.Random(seed).shuffle(events)
+    batches = [events[start : start + 10] for start in range(0, len(events), 10)]
+    with ThreadPoolExecutor(6) as workers:
+        list(workers.map(subscriber.deliver_together, batches))
+    assert [subscriber.effects[subject] for subject in subjects] == [[1, 2, 3]] * len(subjects)
 
 
 def test_a_cursor_without_an_id_sees_no_conflict(subscriber):
