@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import math
 import signal
 import time
 from abc import ABC, abstractmethod
@@ -41,6 +42,11 @@ during the pause shares the next transaction."""
 SECONDS_EACH = 0.05
 """How long the pause after taking messages is for each of them. So if there are few messages, the pause is short, even
 with a longer `TURN_SECONDS`."""
+
+RUSH_SHARE = 0.1
+RUSH_GAP_SECONDS = 1.0
+"""A rush lasts until no message has come for `RUSH_GAP_SECONDS`. The pause grows by `RUSH_SHARE` of the time that it
+has lasted. So a long rush is sent in large batches, and the last message of a short one does not wait long."""
 
 MAX_UNWRITTEN = 10
 """How many results of sent messages may wait to be written. Then they are written at once, because their messages would
@@ -78,10 +84,13 @@ class DeliveryWorker[MessageT, ResultT](ABC):
         self._in_flight: dict[asyncio.Task[None], str] = {}
         self._finished: list[tuple[MessageT, ResultT]] = []
         self._woken = asyncio.Event()
-        self._is_urgent = asyncio.Event()
+        self._interrupted = asyncio.Event()
+        self._is_urgent = False
         self._stopping = False
         self._measured = -MEASURE_SECONDS
         self._paused_until = 0.0
+        self._rush_began = 0.0
+        self._last_taken = -math.inf
         self._thread = ThreadPoolExecutor(1, thread_name_prefix="database")
         self.last_poll = time.monotonic()
         """The time at which the worker last polled for messages to send."""
@@ -110,6 +119,11 @@ class DeliveryWorker[MessageT, ResultT](ABC):
     @abstractmethod
     def measure(self, session: Session, now: datetime) -> None:
         """Set the metrics of the messages that wait to be sent."""
+
+    def has_backlog(self) -> bool:
+        """Whether the last `take_due` may have left messages that are due. Then more are taken whenever results are
+        written, even during a pause."""
+        return True
 
     def poll_interval(self) -> float:
         """Return after how many seconds the worker polls if nothing wakes it."""
@@ -148,9 +162,9 @@ class DeliveryWorker[MessageT, ResultT](ABC):
         """Send messages until `stop` is called. While the database is down, wait and keep the results of the
         attempts."""
         while not self._stopping:
-            await self._try_poll(self._concurrency)
+            await self._try_poll(self._choose_limit())
             await wait_with_timeout(self._woken, self.poll_interval())
-            await wait_with_timeout(self._is_urgent, self._paused_until - time.monotonic())
+            await wait_with_timeout(self._interrupted, self._paused_until - time.monotonic())
         if self._in_flight:
             await asyncio.wait(self._in_flight)
         await self._try_poll(limit=0)
@@ -158,8 +172,8 @@ class DeliveryWorker[MessageT, ResultT](ABC):
 
     def wake(self) -> None:
         """Poll for messages to send at once, without a pause."""
-        self._is_urgent.set()
-        self._woken.set()
+        self._is_urgent = True
+        self._interrupt_pause()
 
     def wake_soon(self) -> None:
         """Poll for messages to send after a short pause, together with everything else that arrives in it."""
@@ -184,10 +198,24 @@ class DeliveryWorker[MessageT, ResultT](ABC):
         await self._poll(limit=0)
         return sent
 
+    def _interrupt_pause(self) -> None:
+        self._interrupted.set()
+        self._woken.set()
+
+    def _choose_limit(self) -> int:
+        """Return 0 if the pause was only interrupted to write results."""
+        is_pausing = self._interrupted.is_set() and time.monotonic() < self._paused_until
+        if is_pausing and not self._is_urgent and not self.has_backlog():
+            return 0
+        return self._concurrency
+
     async def _try_poll(self, limit: int) -> None:
         self.last_poll = time.monotonic()
-        self._woken.clear()
-        self._is_urgent.clear()
+        self._interrupted.clear()
+        # whatever has woken the worker still waits, unless messages are taken now
+        if limit:
+            self._woken.clear()
+            self._is_urgent = False
         try:
             await self._poll(limit)
             dependency_health.mark_up(dependency_health.DATABASE)
@@ -205,12 +233,22 @@ class DeliveryWorker[MessageT, ResultT](ABC):
         # remove them only after they are written: if the database were down, their results would be lost
         del self._finished[: len(finished)]
         committed()
+        if len(self._finished) < MAX_UNWRITTEN and not self._is_urgent:
+            # the results for which the pause was interrupted meanwhile are written now
+            self._interrupted.clear()
         if due:
-            self._paused_until = self.last_poll + min(self._turn_seconds, len(due) * self._seconds_each)
+            self._begin_pause(len(due))
         for message in due:
             task = asyncio.create_task(self._send(message))
             self._in_flight[task] = self.owner_of(message)
             task.add_done_callback(self._in_flight.pop)
+
+    def _begin_pause(self, taken: int) -> None:
+        if self.last_poll - self._last_taken > RUSH_GAP_SECONDS:
+            self._rush_began = self.last_poll
+        self._last_taken = self.last_poll
+        grown = self._seconds_each + RUSH_SHARE * (self.last_poll - self._rush_began)
+        self._paused_until = self.last_poll + min(self._turn_seconds, taken * self._seconds_each, grown)
 
     def _work(
         self, finished: list[tuple[MessageT, ResultT]], busy: Counter[str], free_slots: int
@@ -230,4 +268,4 @@ class DeliveryWorker[MessageT, ResultT](ABC):
         if len(self._finished) < MAX_UNWRITTEN:
             self.wake_soon()
         else:
-            self.wake()
+            self._interrupt_pause()

@@ -117,6 +117,14 @@ def _record_attempt(span: tracing.Span, claim: Claim, attempt: Attempt) -> None:
         span.fail("unavailable")
 
 
+def _count_room(claimed: int) -> int:
+    """Return how many more deliveries of one kind and channel may be claimed. There is no room until half of them are
+    sent, because each claim costs the same requests to the API, however small it is."""
+    if claimed > MAX_CLAIMED_EACH // 2:
+        return 0
+    return MAX_CLAIMED_EACH - claimed
+
+
 class DeliverySender(DeliveryWorker[Claim, Attempt]):
     """Sends deliveries until it is stopped.
 
@@ -164,6 +172,7 @@ class DeliverySender(DeliveryWorker[Claim, Attempt]):
             metrics.deliveries.labels(word, FAILED)
             metrics.deliveries.labels(word, TEXT_WAITS)
         self._is_known = False
+        self._has_backlog = False
         self._released_at = -POLL_SECONDS
         """The time at which this process last released the deliveries of processes that have died."""
 
@@ -183,10 +192,16 @@ class DeliverySender(DeliveryWorker[Claim, Attempt]):
             self._released_at = time.monotonic()
         if states[API].is_backing_off:
             return []
-        claims = store.claim(session, self._free_slots(states, busy, limit), self._lease_seconds)
+        slots = self._free_slots(states, busy, limit)
+        claims = store.claim(session, slots, self._lease_seconds)
+        claimed = Counter(claim.channel for claim in claims)
+        self._has_backlog = any(claimed[word] >= free for word, free in slots.items())
         firsts = (self._channels[claim.delivery_type.channel] for claim in claims)
         self._providers.spend(session, Counter(each[0].name for each in firsts if each))
         return claims
+
+    def has_backlog(self) -> bool:
+        return self._has_backlog
 
     def _free_slots(self, states: Mapping[str, ProviderState], busy: Mapping[str, int], limit: int) -> dict[str, int]:
         """Return how many more deliveries this process may claim, for each kind and channel
@@ -197,7 +212,8 @@ class DeliverySender(DeliveryWorker[Claim, Attempt]):
             in_flight = sum(busy.get(word, 0) for word in words)
             # a channel without a provider takes all messages, and fails them
             free = max((states[provider.name].free_slots(limit, in_flight) for provider in each), default=limit)
-            slots |= {word: max(0, min(free, MAX_CLAIMED_EACH - busy.get(word, 0))) for word in words}
+            for word in words:
+                slots[word] = min(free, _count_room(busy.get(word, 0)))
         return slots
 
     def settle(self, session: Session, finished: Sequence[tuple[Claim, Attempt]], now: datetime) -> Callable[[], None]:

@@ -22,7 +22,7 @@ from services.notify.otp_client import Code
 from services.notify.sender import store as deliveries
 from services.notify.sender.content_lookup import Codes, Notifications
 from services.notify.sender.delivery_attempt_types import Claim
-from services.notify.sender.worker import DeliverySender
+from services.notify.sender.worker import MAX_CLAIMED_EACH, DeliverySender
 from tests.support.checks.sql_counter import counting
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 from tests.support.fakes.otp_sender import FakeCodeApi
@@ -137,6 +137,29 @@ def test_batch_needs_one_contact_lookup_and_does_not_delay_a_code(post, server):
         wait_until("all others are sent", lambda: len(server.received) == 2 + len(TEN))
     assert post.directory.questions == [{"first"}, set(TEN)]
     assert {row.status for row in post.rows().values()} == {"sent"}
+
+
+def test_writing_results_does_not_end_the_pause(post, server):
+    post.add(*TEN)
+    post.directory.is_awake.clear()
+    with post.running_sender() as call_on_sender:
+        wait_until("the batch is claimed", lambda: post.directory.questions)
+        post.add("later")
+        call_on_sender(DeliverySender.wake_soon)
+        post.directory.is_awake.set()
+        wait_until("its results are written", lambda: all(post.rows()[name].status == "sent" for name in TEN))
+        assert post.rows()["later"].attempts == 0
+        call_on_sender(DeliverySender.wake)
+        wait_until("the later one is sent", lambda: "later" in server.recipients())
+
+
+def test_a_backlog_is_sent_without_a_pause_in_large_batches(post, server):
+    backlog = [f"r{number}" for number in range(2 * MAX_CLAIMED_EACH + MAX_CLAIMED_EACH // 4)]
+    post.add(*backlog)
+    with post.running_sender():
+        wait_until("all are sent", lambda: len(server.received) == len(backlog))
+    *full, _ = post.directory.questions
+    assert min(map(len, full)) >= MAX_CLAIMED_EACH // 2
 
 
 def test_messages_that_one_transaction_adds_about_a_case_arrive_in_their_order(post, server):
