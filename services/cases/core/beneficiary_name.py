@@ -70,16 +70,24 @@ def _mask_answers(tx: Transaction, subject: Subject) -> Subject:
 _LIST: Final = text(
     f"SELECT number, item, {name_source()} AS named FROM cases WHERE number = ANY (:numbers) AND {in_scope()}"  # noqa: S608
 )
-# the newest applications for the same service are those that somebody could take for this one
+_MAX_BESIDE: Final = 10
+# the newest applications for the same service are those that somebody could take for this one. Cases of one applicant
+# and service share them, so each form is read once
 _BESIDE: Final = Prepared(
     "names_beside",
     f"""
-    SELECT c.number, {name_source("c")} AS named, ARRAY(
-        SELECT {name_source("other")} FROM cases AS other
-        WHERE other.applicant = c.applicant AND other.item = c.item AND other.number <> c.number
-        ORDER BY other.number DESC LIMIT 10
-    ) AS others, (SELECT name FROM companies WHERE account = c.applicant) AS company
-    FROM cases AS c WHERE c.number = ANY (:numbers)
+    SELECT alike.numbers, (SELECT name FROM companies WHERE account = alike.applicant) AS company, (
+        SELECT jsonb_object_agg(c.number, {name_source("c")}) FROM cases AS c
+        WHERE c.number = ANY (alike.numbers || alike.newest)
+    ) AS sources, alike.newest
+    FROM (
+        SELECT own.applicant, array_agg(own.number) AS numbers, ARRAY(
+            SELECT other.number FROM cases AS other WHERE other.applicant = own.applicant AND other.item = own.item
+            ORDER BY other.number DESC LIMIT {_MAX_BESIDE + 1}
+        ) AS newest
+        FROM cases AS own WHERE own.number = ANY (:numbers) GROUP BY own.applicant, own.item, own.item_version
+        OFFSET 0
+    ) AS alike
     """,  # noqa: S608
 )
 
@@ -134,11 +142,14 @@ def list_masked_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:
         return {}
     masked = {}
     for row in _BESIDE.execute(tx.session, {"numbers": list(items)}).all():
-        name = read_name(tx, row.named, items[row.number])
-        # a company's messages have its whole name already
-        if name and name != row.company:
-            others = (read_name(tx, other, items[row.number]) for other in row.others)
-            masked[row.number] = mask_name(name, [other for other in others if other])
+        item = items[row.numbers[0]]
+        names = {number: read_name(tx, source, item) for number, source in row.sources.items()}
+        for number in row.numbers:
+            name = names[number]
+            # a company's messages have its whole name already
+            if name and name != row.company:
+                beside = [names[other] for other in row.newest if other != number][:_MAX_BESIDE]
+                masked[number] = mask_name(name, {other for other in beside if other})
     return masked
 
 

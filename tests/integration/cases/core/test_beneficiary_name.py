@@ -2,12 +2,15 @@
 
 import uuid
 from dataclasses import replace
+from unittest import mock
 
 import pytest
 
 from onehall.contracts.actors import Actor, Mandate
 from services.cases.casework.progress.queries import list_standing
-from services.cases.core.beneficiary_name import list_named, mask_name
+from services.cases.core.beneficiary_name import list_masked_names, list_named, mask_name
+from services.cases.core.forms import loader as form_loader
+from services.cases.core.store import load_cases
 from services.cases.documents.results.queries import list_certificates
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts.queries import list_drafts
@@ -87,6 +90,15 @@ def test_worklists_and_strangers_get_no_name(parent, numbers, cases_database):
 def test_a_message_has_the_part_of_the_name_that_tells_the_children_apart(parent, numbers):
     statuses = parent.do(list_standing, list(numbers.values()), actor=SENDER)
     assert {statuses[number]["named"] for number in numbers.values()} == {"林*晴", "林*雨"}
+
+
+def test_messages_about_cases_of_one_applicant_decrypt_each_form_once(parent, numbers):
+    def mask(tx):
+        return list_masked_names(tx, load_cases(tx.session, list(numbers.values())).values())
+
+    with mock.patch.object(form_loader, "decrypt", wraps=form_loader.decrypt) as decrypt:
+        assert len(parent.do(mask, actor=SENDER)) == len(numbers)
+    assert decrypt.call_count == len(numbers)
 
 
 def test_a_message_learns_who_has_acted_for_the_applicant(parent, numbers):
