@@ -14,6 +14,8 @@ from http.server import HTTPServer
 from pathlib import Path
 from threading import Thread
 
+import uvloop
+
 from cli.local.fakes import (
     external_logins,
     mail_sink,
@@ -87,4 +89,4 @@ def _arguments() -> argparse.Namespace:
 
 
 if __name__ == "__main__":
-    asyncio.run(serve(_arguments()))
+    uvloop.run(serve(_arguments()))

@@ -4,11 +4,14 @@ folder. No email leaves this machine."""
 from __future__ import annotations
 
 import asyncio
+from functools import lru_cache
 from itertools import count
 from mailbox import Maildir
 from pathlib import Path
 
 from aiosmtpd.smtp import SMTP, Envelope, Session
+
+_ADDRESSES = 100
 
 
 class MaildirHandler:
@@ -38,8 +41,14 @@ class MaildirHandler:
         return "250 OK"
 
 
+class _Server(SMTP):
+    """aiosmtpd takes longer to parse an address than to receive an email, and a local platform has few addresses."""
+
+    def __init__(self, handler: MaildirHandler) -> None:
+        super().__init__(handler, enable_SMTPUTF8=True, hostname="localhost")
+        self._getaddr = lru_cache(_ADDRESSES)(super()._getaddr)  # type: ignore[method-assign]
+
+
 async def serve(host: str, port: int, folder: Path) -> asyncio.Server:
     handler = MaildirHandler(folder)
-    return await asyncio.get_running_loop().create_server(
-        lambda: SMTP(handler, enable_SMTPUTF8=True, hostname="localhost"), host, port
-    )
+    return await asyncio.get_running_loop().create_server(lambda: _Server(handler), host, port)

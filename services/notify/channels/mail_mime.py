@@ -7,7 +7,7 @@ header that we make ourselves.
 from __future__ import annotations
 
 import re
-from base64 import encodebytes
+from base64 import b64encode, encodebytes
 from binascii import b2a_qp
 from collections.abc import Iterator
 from email.header import Header
@@ -24,6 +24,8 @@ _DOT_ATOM = re.compile(r"[^.]+(\.[^.]+)*")
 _MAX_LINE_LENGTH = 78
 _MAX_WORD_LENGTH = 72
 """With the header's name, an encoded word of this length fills a line."""
+_WORD_BYTES = 39
+"""Encoded, so many bytes fit behind `Subject:` into a line of 76 characters (RFC 2047, section 2)."""
 
 
 def compose(sender: str, message: Message) -> bytes:
@@ -95,8 +97,19 @@ def _subject(subject: str) -> str:
     # a line break, of which Unicode has several, would be an error
     line = " ".join(subject.split())
     # encode a subject that looks encoded already, because mail clients would decode it
-    charset = "us-ascii" if line.isascii() and line.isprintable() and "=?" not in line else "utf-8"
-    return Header(line, charset, header_name="Subject").encode(linesep="\r\n")
+    if line.isascii() and line.isprintable() and "=?" not in line:
+        return Header(line, "us-ascii", header_name="Subject").encode(linesep="\r\n")
+    return _encode_words(line)
+
+
+def _encode_words(text: str) -> str:
+    """Return a text as encoded words, one in each line. No character is split between two (RFC 2047, section 5)."""
+    words = []
+    while text:
+        whole_characters = text.encode()[:_WORD_BYTES].decode(errors="ignore")
+        words.append(f"=?utf-8?b?{b64encode(whole_characters.encode()).decode()}?=")
+        text = text[len(whole_characters) :]
+    return "\r\n ".join(words)
 
 
 def _part(boundary: str, subtype: str, text: str) -> bytes:
