@@ -11,6 +11,7 @@ from functools import cache
 from opencc import OpenCC
 
 from chassis.util import pinyin_readings
+from chassis.util.startup_tuning import release_free_memory
 
 _SHAPES = str.maketrans("户説閲羣税脱衞", "戶說閱群稅脫衛")
 """Characters for which our pages use a more common shape than OpenCC's Hong Kong table."""
@@ -60,6 +61,12 @@ def name_in_pinyin(name: str) -> str:
     simple = to_simplified(name)
     surname = next((simple[:length] for length in (2, 1) if simple[:length] in _SURNAMES), "")
     return " ".join([_SURNAMES.get(surname, ""), *to_pinyin(simple[len(surname) :])]).strip()
+
+
+def unload_dictionaries() -> None:
+    """Free the 42 MB that OpenCC needs for traditional characters. The next conversion loads them again."""
+    _converter.cache_clear()
+    release_free_memory()
 
 
 @cache

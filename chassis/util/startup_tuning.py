@@ -46,6 +46,13 @@ def tune_for_command() -> None:
     atexit.register(gc.freeze)
 
 
+def release_free_memory() -> None:
+    """Give the C library's free memory back to the system. By itself, glibc keeps small blocks for later use."""
+    malloc_trim = getattr(ctypes.CDLL(None), "malloc_trim", None)
+    if malloc_trim is not None:  # only glibc has it
+        malloc_trim(0)
+
+
 def _collect_rarely() -> None:
     gc.set_threshold(_YOUNG_OBJECTS, 20, 50)
 

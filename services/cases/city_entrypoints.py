@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import replace
+from functools import cache
 
 from chassis.domain import calendars
 from chassis.domain.calendar_days import CalendarDays
@@ -14,6 +15,7 @@ from chassis.domain.staff_posts import Post
 from chassis.runtime.rpc import rpc
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.runtime.timer import timer
+from chassis.util import chinese_scripts
 from onehall.contracts.city import City, PostCount, Unstaffed
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from services.cases.catalogue.cache import POLL_SECONDS
@@ -42,6 +44,13 @@ def _saving(service: CasesBase) -> Iterator[Editing]:
     # the operator's next page shows the change. If this fails, the change is saved anyway, and the timer loads it
     with suppress(ServiceUnavailable):
         CITY.refresh(service.database, service.settings)
+
+
+@cache
+def _unload_dictionaries_once() -> None:
+    """The start converts the city's names to traditional characters. After that only editors and a few searches need
+    the dictionaries, and they keep them loaded."""
+    chinese_scripts.unload_dictionaries()
 
 
 class CityEntrypoints(CasesBase):
@@ -78,6 +87,7 @@ class CityEntrypoints(CasesBase):
         loaded = CITY.refresh(self.database, self.settings)
         CATALOGUE.refresh(self.database, loaded.referrals, loaded.catalogue_revision)
         ANNOUNCER.announce(self.database, self.city, min(loaded.catalogue_revision, self.catalogue.revision))
+        _unload_dictionaries_once()
 
     @rpc
     def get_unstaffed(self, posts: list[PostCount]) -> list[Unstaffed]:

@@ -34,7 +34,7 @@ Items = Mapping[str, Description]
 Changed = Collection[tuple[str, str]]
 """The questions that have a new meaning, each as the code of its part and its name there."""
 
-_CHOICE: Final = in_all_languages({"zh-Hans": "您还要办哪些", "en": "What else you apply for"})
+_CHOICE: Final = {"zh-Hans": "您还要办哪些", "en": "What else you apply for"}
 _CHOICE_NAME: Final = re.compile("with_[0-9a-f]{6}")
 _AS_WELL: Final = {"zh-Hans": "同时办理：{}", "zh-Hant": "同時辦理：{}", "en": "Apply for this as well: {}"}
 
@@ -199,7 +199,7 @@ class _Proposal:
                 self._fields[name] = {"x-title": title, "type": "boolean"} | ({"x-show-if": gate} if gate else {})
                 self._example[name] = True
                 self._require(name, Condition(gate))
-                self._place(name, _CHOICE)
+                self._place(name, in_all_languages(_CHOICE))
                 gate = gate | {name: [True]}
             if gate:
                 gates[part.item["code"]] = part.entry["only_if"] = gate
