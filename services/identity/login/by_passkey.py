@@ -6,26 +6,15 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from webauthn import (
-    base64url_to_bytes,
-    generate_authentication_options,
-    options_to_json,
-    verify_authentication_response,
-)
-from webauthn.helpers.exceptions import WebAuthnException
-from webauthn.helpers.structs import UserVerificationRequirement
-
 from chassis.db import cooldown_keys
 from onehall.contracts import security
 from onehall.contracts.actors import CHANNELS
 from onehall.contracts.errors import Fault, InvalidInput, SignInRefused
 from services.identity.authentication.auth_factors import store
 from services.identity.authentication.auth_factors.domain import PASSKEY, PendingSignIn, amr_after
-from services.identity.authentication.auth_factors.passkey_cbor import require_plain_assertion
 from services.identity.authentication.auth_factors.passkeys import (
     SIGN_IN,
     begin_ceremony,
-    descriptor,
     parse,
     require_relying_party,
 )
@@ -50,17 +39,15 @@ def begin_sign_in(tx: Transaction, pending: str | None = None) -> dict[str, str]
     `pending` is the secret of a sign-in for which the person has already given the password. Without it, the passkey
     itself says who signs in. Raise `TooManyAttempts` if there were too many from the caller's IP address.
     """
+    from services.identity.authentication.auth_factors import passkey_protocol
+
     party = require_relying_party(tx)
     enforce_rate_limit(tx, tx.keys.limits.of_ip(PASSKEY_IP))
     subject = two_factor.require_pending(tx, pending).subject if pending else None
     known = store.list_passkeys(tx.session, subject) if subject else []
-    options = generate_authentication_options(
-        rp_id=party.id,
-        allow_credentials=[descriptor(row) for row in known],
-        user_verification=UserVerificationRequirement.REQUIRED,
-    )
+    options = passkey_protocol.make_sign_in_options(party, known)
     ceremony = begin_ceremony(tx, SIGN_IN, subject, options.challenge)
-    return {"ceremony": ceremony, "options": options_to_json(options)}
+    return {"ceremony": ceremony, "options": options.json}
 
 
 def finish_sign_in(
@@ -153,21 +140,11 @@ def _verified(tx: Transaction, begun: Any, credential: str) -> _Proved:
     row = store.get_passkey(tx.session, credential_id)
     if row is None or begun.subject not in (None, row.subject) or not _is_handle(parsed, row, begun):
         raise SignInRefused
-    try:
-        require_plain_assertion(parsed)
-        proved = verify_authentication_response(
-            credential=parsed,
-            expected_challenge=bytes(begun.challenge),
-            expected_rp_id=party.id,
-            expected_origin=party.origin,
-            credential_public_key=bytes(row.public_key),
-            # compare the counter below instead of here, because the owner must be notified about a copy, and the
-            # library's error would not say whose passkey it is
-            credential_current_sign_count=0,
-            require_user_verification=True,
-        )
-    except WebAuthnException, ValueError, KeyError, TypeError:
-        raise SignInRefused from None
+    from services.identity.authentication.auth_factors import passkey_protocol
+
+    proved = passkey_protocol.verify_sign_in(party, bytes(begun.challenge), parsed, bytes(row.public_key))
+    if proved is None:
+        raise SignInRefused
     # each use of a passkey raises its counter. If it has not risen, there is a copy of the passkey (WebAuthn, section
     # 7.2, step 22). If it is always 0, the passkey does not count
     count = proved.new_sign_count
@@ -189,9 +166,10 @@ def _is_handle(parsed: dict[str, Any], row: Any, begun: Any) -> bool:
 
     The response need not name anybody if the person has already given their password.
     """
+    from services.identity.authentication.auth_factors import passkey_protocol
+
     response = parsed.get("response")
     handle = response.get("userHandle") if isinstance(response, dict) else None
-    try:
-        return base64url_to_bytes(str(handle)) == row.subject.encode() if handle else begun.subject is not None
-    except ValueError:
-        return False
+    if not handle:
+        return begun.subject is not None
+    return passkey_protocol.is_handle_of(str(handle), row.subject)

@@ -136,3 +136,12 @@ def needs_second_factor(roles: tuple[str, ...], environment: str | None) -> bool
     """Return whether an account with these roles must have a second factor. Staff must have one, except on a local
     platform, where the demo's accounts have none."""
     return bool(roles) and environment != "local"
+
+
+@dataclass(frozen=True, slots=True)
+class RelyingParty:
+    """The host and the origin for which passkeys are made (the relying party of WebAuthn, section 4). They work nowhere
+    else."""
+
+    id: str
+    origin: str

@@ -16,27 +16,10 @@ from datetime import timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
-from webauthn import (
-    base64url_to_bytes,
-    generate_registration_options,
-    options_to_json,
-    verify_registration_response,
-)
-from webauthn.helpers import bytes_to_base64url
-from webauthn.helpers.exceptions import WebAuthnException
-from webauthn.helpers.structs import (
-    AuthenticatorSelectionCriteria,
-    AuthenticatorTransport,
-    PublicKeyCredentialDescriptor,
-    ResidentKeyRequirement,
-    UserVerificationRequirement,
-)
-
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.auth_factors import enrolment, store
-from services.identity.authentication.auth_factors.domain import MAX_PASSKEYS
-from services.identity.authentication.auth_factors.passkey_cbor import require_plain_attestation
+from services.identity.authentication.auth_factors.domain import MAX_PASSKEYS, RelyingParty
 from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner, require_fresh_owner
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.core.accounts.domain import Account
@@ -48,16 +31,6 @@ REGISTER, SIGN_IN = "register", "sign-in"
 _LIFETIME = timedelta(minutes=5)
 _MAX_CREDENTIAL = 20_000
 _MAX_NAME = 60
-_TRANSPORTS = {transport.value for transport in AuthenticatorTransport}
-
-
-@dataclass(frozen=True, slots=True)
-class RelyingParty:
-    """The host and the origin for which passkeys are made (the relying party of WebAuthn, section 4). They work nowhere
-    else."""
-
-    id: str
-    origin: str
 
 
 def relying_party(base_url: str) -> RelyingParty | None:
@@ -87,24 +60,15 @@ def begin_registration(tx: Transaction, secret: str) -> dict[str, str]:
 def offer(tx: Transaction, account: Account) -> dict[str, str]:
     """Begin to add a passkey to an account whose owner was already checked. Return `options` for the browser and the id
     `ceremony`, like `begin_registration`. Raise `InvalidInput` if the account has too many passkeys."""
+    from services.identity.authentication.auth_factors import passkey_protocol
+
     party = require_relying_party(tx)
     known = store.list_passkeys(tx.session, account.subject)
     if len(known) >= MAX_PASSKEYS:
         raise InvalidInput([Fault(pointer="/credential", rule="maxItems", value=MAX_PASSKEYS)])
-    options = generate_registration_options(
-        rp_id=party.id,
-        rp_name="OneHall",
-        user_id=account.subject.encode(),
-        user_name=account.shown,
-        user_display_name=account.name,
-        authenticator_selection=AuthenticatorSelectionCriteria(
-            resident_key=ResidentKeyRequirement.REQUIRED,
-            user_verification=UserVerificationRequirement.REQUIRED,
-        ),
-        exclude_credentials=[descriptor(row) for row in known],
-    )
+    options = passkey_protocol.make_registration_options(party, account, known)
     ceremony = begin_ceremony(tx, REGISTER, account.subject, options.challenge)
-    return {"ceremony": ceremony, "options": options_to_json(options)}
+    return {"ceremony": ceremony, "options": options.json}
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,45 +95,32 @@ def finish_registration(call: Call, secret: str, new: NewPasskey) -> list[str]:
 def verify_and_save(tx: Transaction, begun: Any | None, subject: str, new: NewPasskey) -> bool:
     """Save a new passkey after checking that it belongs to the registration `begun`. Return whether the passkey has a
     backup, so that it can be copied to other devices."""
+    from services.identity.authentication.auth_factors import passkey_protocol
+
     party = require_relying_party(tx)
     if begun is None or begun.subject != subject:
         raise _not_accepted()
-    parsed = parse(new.credential)
-    try:
-        require_plain_attestation(parsed)
-        verified = verify_registration_response(
-            credential=parsed,
-            expected_challenge=bytes(begun.challenge),
-            expected_rp_id=party.id,
-            expected_origin=party.origin,
-            require_user_verification=True,
-        )
-    except WebAuthnException, ValueError, KeyError, TypeError:
-        raise _not_accepted() from None
+    verified = passkey_protocol.verify_registration(party, bytes(begun.challenge), parse(new.credential))
+    if verified is None:
+        raise _not_accepted()
     row = {
-        "id": bytes_to_base64url(verified.credential_id),
+        "id": verified.id,
         "subject": subject,
         "name": _name(new.name),
-        "public_key": verified.credential_public_key,
+        "public_key": verified.public_key,
         "sign_count": verified.sign_count,
-        "is_backed_up": verified.credential_backed_up,
-        "transports": _transports(parsed),
+        "is_backed_up": verified.is_backed_up,
+        "transports": verified.transports,
         "added_at": tx.now,
     }
     if not store.add_passkey(tx.session, row):
         raise _not_accepted()
     notify_change(tx, subject, "passkey-added")
-    return verified.credential_backed_up
+    return verified.is_backed_up
 
 
 def _name(name: str) -> str:
     return UNSTORABLE.sub("", typed.text(name))[:_MAX_NAME]
-
-
-def _transports(parsed: dict[str, Any]) -> list[str]:
-    response = parsed.get("response")
-    reported = response.get("transports") if isinstance(response, dict) else None
-    return sorted(_TRANSPORTS.intersection(map(str, reported))) if isinstance(reported, list) else []
 
 
 def parse(credential: str) -> dict[str, Any]:
@@ -187,11 +138,6 @@ def begin_ceremony(tx: Transaction, purpose: str, subject: str | None, challenge
     row = {"secret_hash": hash_secret(ceremony), "purpose": purpose, "subject": subject}
     store.add_ceremony(tx.session, row | {"challenge": challenge, "expires_at": tx.now + _LIFETIME})
     return ceremony
-
-
-def descriptor(row: Any) -> PublicKeyCredentialDescriptor:
-    transports = [AuthenticatorTransport(each) for each in row.transports]
-    return PublicKeyCredentialDescriptor(id=base64url_to_bytes(row.id), transports=transports or None)
 
 
 def _not_accepted() -> InvalidInput:

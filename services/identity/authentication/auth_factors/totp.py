@@ -7,7 +7,6 @@ import hmac
 from datetime import datetime
 
 import pyotp
-import segno
 
 from onehall.contracts import typed
 
@@ -48,4 +47,6 @@ def provisioning_uri(secret: str, username: str) -> str:
 def qr_code(uri: str) -> str:
     """Return the QR code for this URI, with which a phone sets up the authenticator app. It is a data URI, which a page
     can show as an image. It has its own light background, since phones in dark mode darken the page behind it."""
+    import segno  # only the set-up of an app needs it
+
     return str(segno.make(uri, error="m").svg_data_uri(scale=4, border=4, light="#fff", encode_minimal=True))
