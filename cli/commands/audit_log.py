@@ -12,6 +12,7 @@ import click
 from cli.common import existence_checks
 from cli.common.dates import end_of_day
 from cli.common.identity_context import cipher, identity_call
+from cli.common.progress import Progress
 from cli.common.settings_and_databases import identity_database
 from cli.common.suggestions import Choice
 from cli.common.tables import (
@@ -54,7 +55,12 @@ def verify(known: Link | None) -> None:
     end outside the database, and give it to the next run with --known. Only this shows if somebody has replaced the
     whole log by an older copy.
     """
-    report = hash_chain.verify(identity_database(), cipher(hash_chain.PURPOSE), known)
+    with Progress("checking the access log") as progress:
+
+        def show_position(position: int) -> None:
+            progress.text = f"checking the access log: at entry {position:,}"
+
+        report = hash_chain.verify(identity_database(), cipher(hash_chain.PURPOSE), known, show_position)
     if report.problem is not None:
         click.echo(f"onehall: the access log is broken: {report.problem}", err=True)
         sys.exit(BROKEN)

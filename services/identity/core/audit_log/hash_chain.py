@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import json
 import logging
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from chassis.db.database import Database, Session
@@ -109,13 +110,17 @@ class Report:
     cut: Cut | None = None
 
 
-def verify(database: Database, cipher: Cipher, known: Link | None = None) -> Report:
+def verify(
+    database: Database, cipher: Cipher, known: Link | None = None, on_progress: Callable[[int], None] = lambda _: None
+) -> Report:
     """Verify the hash chain of the whole access log, in several transactions. Entries may be added and old ones removed
     during the check.
 
     `known` is the `end` of an earlier report, and the log must still contain it. Without `known`, the check cannot
     notice that somebody has rolled back the whole log, together with the encrypted record of its end, to an earlier
     state. If the entry of `known` is so old that it was removed, it is not checked.
+
+    `on_progress` gets the position that the check has reached, after each batch.
     """
     link, cut, problem, is_last, unchained = FIRST, None, None, False, 0
     while not is_last:
@@ -128,6 +133,7 @@ def verify(database: Database, cipher: Cipher, known: Link | None = None) -> Rep
                 following = cut.last if cut else link
             link = following
             unchained = store.count_unchained(session) if is_last else 0
+        on_progress(link.position)
     if problem is None and known is not None and known.position > link.position:
         problem = f"entries {link.position + 1} to {known.position}, which were there before, are missing at the end"
     return Report(link, unchained, problem, cut)
