@@ -58,9 +58,7 @@ TASKS = {
     "Set up your city": {
         "init": Entry("cli.commands.init", "Prepare a new platform, and invite its first operator."),
         "city": Entry("cli.commands.city", "The city's regions, departments, offices, halls and staff."),
-        "catalogue": Entry(
-            "cli.commands.catalogue.command", "Copy, import, publish, check and withdraw service items."
-        ),
+        "catalogue": Entry("cli.commands.catalogue.group", "Copy, import, publish, check and withdraw service items."),
     },
     "Manage accounts and security": {
         "user": Entry("cli.commands.users", "Accounts of citizens and staff."),

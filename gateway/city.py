@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, Final
 
 from chassis.domain import national_regions, shared_option_lists
 from chassis.util.poll_intervals import scaled
-from gateway.rpc.methods import cases
 from onehall.contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code, serves
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.region_code import RegionCode, are_different_townships
@@ -170,6 +169,9 @@ async def follow(rpc: Calls) -> None:
 
 
 async def _fetch(rpc: Calls, known_tag: str | None) -> Exception | None:
+    # imported here, because commands read the city without RPC, and would wait for the client
+    from gateway.rpc.methods import cases
+
     global _last_answered
     request = next(_requests)
     try:

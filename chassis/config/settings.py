@@ -14,7 +14,6 @@ from pydantic import AfterValidator, Field, SecretStr, ValidationError
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from chassis.config import demo_mode
-from chassis.crypto.encryption import derive
 from chassis.util import time_zones
 from chassis.util.state_folder import state_folder
 from onehall.contracts.encodings import decode_setting
@@ -23,6 +22,9 @@ from onehall.contracts.encodings import decode_setting
 def _require_key(key: SecretStr) -> SecretStr:
     """Return an encryption key unchanged. Raise `InvalidEncryptionKey` if it is no such key, so that this is found at
     the start, and not when the key is first needed."""
+    # imported here, because the relays have no such key, and need no cryptography
+    from chassis.crypto.encryption import derive
+
     derive(key.get_secret_value(), "settings")
     return key
 

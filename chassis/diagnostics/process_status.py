@@ -12,11 +12,8 @@ from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
-import httpx2
-
 from chassis.config import settings
 from chassis.diagnostics import parallel_checks
-from chassis.net.ca_bundle import authorities_for
 from chassis.observability import statusz
 from chassis.util.state_folder import state_folder
 from onehall.contracts import topology
@@ -95,6 +92,11 @@ def _poll_at(endpoints: Mapping[str, str], timeout_seconds: float) -> list[Proce
 def _poll(name: str, endpoint: str, timeout_seconds: float) -> ProcessStatus:
     if endpoint == _NOWHERE:
         return ProcessStatus(name, None)
+    # imported here, because the services use this module's types, but never poll
+    import httpx2
+
+    from chassis.net.ca_bundle import authorities_for
+
     url, sent = f"http://{endpoint}{statusz.PATH}", datetime.now(UTC)
     response = httpx2.get(url, timeout=timeout_seconds, trust_env=False, verify=authorities_for(url)).raise_for_status()
     status = dict(response.json())

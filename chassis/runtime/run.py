@@ -12,9 +12,11 @@ import importlib
 import os
 import select
 import signal
+import sys
 import threading
 import warnings
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from chassis.util.startup_tuning import fast_imports
@@ -40,24 +42,32 @@ def ignore_import_warnings() -> None:
     warnings.filterwarnings("ignore", message="DSA is deprecated")
 
 
-def run(path: str, *, keeps_blocks: bool = False) -> None:
-    """Run a Nameko service until SIGTERM or SIGINT. `path` names its class: `package.module:Class`. `keeps_blocks` is
-    for `chassis.util.startup_tuning`."""
+def import_service(path: str) -> Any:
+    """Patch the standard library, and then import the class of a service: `package.module:Class`."""
     ignore_import_warnings()
-    with fast_imports(keeps_blocks=keeps_blocks):
+    with _without_pyopenssl():
         import eventlet
 
         eventlet.monkey_patch()
 
+    from chassis.db import deadlines
+
+    deadlines.enforce(_wait_for_socket)
+    module, _, name = path.partition(":")
+    return getattr(importlib.import_module(module), name)
+
+
+def run(path: str, *, keeps_blocks: bool = False) -> None:
+    """Run a Nameko service until SIGTERM or SIGINT. `path` names its class: `package.module:Class`. `keeps_blocks` is
+    for `chassis.util.startup_tuning`."""
+    with fast_imports(keeps_blocks=keeps_blocks):
+        service = import_service(path)
+
         from nameko.runners import ServiceRunner
 
         from chassis.config import settings
-        from chassis.db import deadlines, schema_check, startup_log
+        from chassis.db import schema_check, startup_log
         from chassis.observability import logs, tracing
-
-        deadlines.enforce(_wait_for_socket)
-        module, _, name = path.partition(":")
-        service = getattr(importlib.import_module(module), name)
     logs.configure(service.name)
     configuration = settings.load(service.settings_class)
     schema_check.enforce(service.name)
@@ -80,6 +90,17 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
             # Nameko raises an error if the broker is down when it closes the connection. When we stop, this is harmless
             if not stopping.is_set():
                 raise
+
+
+@contextmanager
+def _without_pyopenssl() -> Iterator[None]:
+    """Let imports of pyOpenSSL fail in this block. If it is installed, eventlet loads it with all of X.509 (3 MB), only
+    to know the errors of its sockets. We have no such sockets: our TLS is the standard library's."""
+    sys.modules["OpenSSL"] = None  # type: ignore[assignment]
+    try:
+        yield
+    finally:
+        del sys.modules["OpenSSL"]
 
 
 def _wait_for_socket(descriptor: int, is_writing: bool, seconds: float) -> bool:

@@ -23,7 +23,7 @@ from chassis.domain.responses.case_trace import CaseEvents, InboxProgress, Trace
 from chassis.messaging import dead_letters
 from chassis.messaging.dead_letters import DeadLetters, Filter
 from chassis.util import clock
-from cli.commands.legacy_import import take_over
+from cli.common.lazy_group import LazyGroup
 from cli.common.output import print_and_exit, with_json
 from cli.common.settings_and_databases import cases_database
 from onehall.contracts import topology, typed
@@ -52,12 +52,14 @@ WORDS = {
 """Scripts read these five words in the JSON output, so the command has no others."""
 
 
-@click.group()
+_LAZY = {
+    "take-over": "cli.commands.legacy_import:take_over",
+}
+
+
+@click.group(cls=LazyGroup, lazy=_LAZY)
 def case() -> None:
     """One case: its events and its messages. Also the takeover of cases from another system."""
-
-
-case.add_command(take_over)
 
 
 @case.command()

@@ -10,20 +10,21 @@ import yaml
 
 from chassis.domain import directory_errors
 from chassis.domain.places_file import InvalidPlacesFile
-from cli.commands import city_handover, city_workbook
 from cli.common import city_context
+from cli.common.lazy_group import LazyGroup
 from cli.common.sheet_review import skip_hidden
 from services.cases.city import places_file_transfer
 
+_LAZY = {
+    "template": "cli.commands.city_workbook:template",
+    "merge": "cli.commands.city_handover:merge",
+    "move": "cli.commands.city_handover:move",
+}
 
-@click.group()
+
+@click.group(cls=LazyGroup, lazy=_LAZY)
 def city() -> None:
     """The city's regions, departments, offices, halls and staff."""
-
-
-city.add_command(city_workbook.template)
-city.add_command(city_handover.merge)
-city.add_command(city_handover.move)
 
 
 @city.command("import")
@@ -40,6 +41,9 @@ def import_(file: Path, dry_run: bool, disable_missing: bool, list_all: bool, ye
     import. What is not in the workbook stays, and operators and auditors are never changed.
     """
     if file.suffix.lower() not in (".yaml", ".yml"):
+        # imported here, because it loads the staff of `identity`, which `export` does not need
+        from cli.commands import city_workbook
+
         city_workbook.import_workbook(
             file,
             dry_run=dry_run,
@@ -90,6 +94,8 @@ def import_places_file(file: Path, dry_run: bool) -> None:
         raise click.ClickException("nothing was saved")
     for each in result["differences"]:
         click.echo(f"{each['change']}: {each['kind'].removesuffix('s')} {each['code']} {each['name']['zh-Hans']}")
+    from cli.commands import city_handover  # `export` does not need this either
+
     city_handover.print_impact(result, city_context.read_directory(None)[0])
     counts = Counter(each["change"] for each in result["differences"])
     summary = ", ".join(f"{counts[change]:,} {change}" for change in ("added", "changed", "deleted"))

@@ -15,10 +15,10 @@ import click
 
 from chassis.config import settings
 from chassis.db.database import Session
-from cli.commands import record_types
 from cli.common import city_context
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
+from cli.common.lazy_group import LazyGroup
 from cli.common.settings_and_databases import cases_database
 from cli.common.suggestions import did_you_mean, suggesting
 from cli.common.tables import (
@@ -64,14 +64,16 @@ _TYPE_COLUMNS = (
 )
 
 
-@click.group()
+_LAZY = {
+    "record-type": "cli.commands.record_types:store_type",
+    "record-types": "cli.commands.record_types:show_types",
+    "revoke-proof": "cli.commands.record_types:revoke_proof",
+}
+
+
+@click.group(cls=LazyGroup, lazy=_LAZY)
 def registry() -> None:
     """Registers of evidence, and of people's own records."""
-
-
-registry.add_command(record_types.store_type)
-registry.add_command(record_types.show_types)
-registry.add_command(record_types.revoke_proof)
 
 
 @registry.command()

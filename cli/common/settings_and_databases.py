@@ -61,6 +61,6 @@ def cases_database() -> Database:
     return database_of("cases")
 
 
-def database_of(service: str) -> Database:
+def database_of(service: str, pool_size: int = 1) -> Database:
     settings.load_local_environment()
-    return Database(settings.database_url(service), pool_size=1)
+    return Database(settings.database_url(service), pool_size=pool_size)

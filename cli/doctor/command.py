@@ -26,7 +26,7 @@ from chassis.diagnostics.process_status import ProcessesNotFound
 from chassis.util.state_folder import state_folder
 from cli.common.i18n import ENGLISH, current_language
 from cli.common.output import print_and_exit, with_json
-from cli.doctor import certificates, database_locks, databases, hardening, replication, tables, upload_decoding
+from cli.doctor import certificates, database_locks, databases, hardening, replication, upload_decoding
 from onehall.contracts import release, topology
 
 SHORT_SECONDS = 3.0
@@ -78,6 +78,9 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
 
 
 def _examine(network: bytes | None = None) -> Report:
+    # imported here, because it loads much of the services, which `--hardening` does not need
+    from cli.doctor import tables
+
     safety = hardening.about_policies(network)
     checks: dict[str, Callable[[], object]] = {
         "processes": process_status.poll_all,

@@ -3,17 +3,22 @@ not run."""
 
 from __future__ import annotations
 
+import functools
 import os
+import threading
 from collections.abc import Callable
+from contextlib import closing
 from datetime import datetime
 from functools import partial
+from typing import Final
 
-from chassis.db.database import Session
+from chassis.db.database import Database, Session
 from chassis.diagnostics import parallel_checks, table_checks
 from chassis.diagnostics.findings import Finding, without_repeats
 from chassis.diagnostics.table_checks import Check
 from cli.common.identity_context import identity_call, keys_of
 from cli.common.settings_and_databases import database_of
+from onehall.contracts.city import Directory
 from onehall.contracts.errors import ServiceUnavailable
 from services.cases.catalogue import cache, handovers, store
 from services.cases.catalogue.in_memory import Catalogue
@@ -30,13 +35,40 @@ from services.identity.people.staff import store as staff
 from services.identity.settings import IdentitySettings
 from services.rating import diagnostics as rating_checks
 
+_CONNECTIONS: Final = 4
+"""For each database. Connecting takes longer than most checks, so they share connections. A few slow checks, and those
+that read a second time, must leave one for the others."""
+
+
+class _Databases:
+    """The connection pools of one run of the checks, which call `read` in parallel."""
+
+    def __init__(self) -> None:
+        self._pools: dict[str, Database] = {}
+        self._opening = threading.Lock()
+
+    def read[T](
+        self, service: str, query: Callable[[Session], T], timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS
+    ) -> T:
+        with self._opening:
+            if service not in self._pools:
+                self._pools[service] = database_of(service, _CONNECTIONS)
+        return table_checks.read(self._pools[service], query, timeout_seconds)
+
+    def close(self) -> None:
+        with self._opening:
+            for pool in self._pools.values():
+                pool.dispose()
+
 
 def find(timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS) -> list[Finding]:
-    checks = [(service, check) for service, listed in _list_checks().items() for check in listed]
-    runs = {
-        index: partial(_read, service, check.find, timeout_seconds) for index, (service, check) in enumerate(checks)
-    }
-    results = parallel_checks.run_all(runs, timeout_seconds)
+    with closing(_Databases()) as databases:
+        checks = [(service, check) for service, listed in _list_checks(databases).items() for check in listed]
+        runs = {
+            index: partial(databases.read, service, check.find, timeout_seconds)
+            for index, (service, check) in enumerate(checks)
+        }
+        results = parallel_checks.run_all(runs, timeout_seconds)
     found = []
     for index, (_, check) in enumerate(checks):
         result = results[index]
@@ -45,18 +77,19 @@ def find(timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS) -> list[Findi
 
 
 def load_logins() -> dict[str, datetime]:
-    return _read("identity", external_logins.load_added_times)
+    with closing(_Databases()) as databases:
+        return databases.read("identity", external_logins.load_added_times)
 
 
-def _list_checks() -> dict[str, list[Check]]:
+def _list_checks(databases: _Databases) -> dict[str, list[Check]]:
     default_days = IdentitySettings.model_fields["signing_key_days"].default
     sources = cases_checks.Sources(
         catalogue=load_catalogue,
-        places=_load_places,
+        places=partial(_load_places, functools.cache(partial(databases.read, "cases", current_directory.read_entered))),
         ciphers=_require_ciphers,
-        posts=partial(_read, "identity", staff.count_posts),
-        can_verify_online=partial(_read, "identity", _can_verify_online),
-        rating_has_places_file=partial(_read, "rating", partial(table_checks.has_places_file, "rating")),
+        posts=partial(databases.read, "identity", staff.count_posts),
+        can_verify_online=partial(databases.read, "identity", _can_verify_online),
+        rating_has_places_file=partial(databases.read, "rating", partial(table_checks.has_places_file, "rating")),
     )
     checks = {
         "identity": identity_checks.list_checks(
@@ -68,18 +101,8 @@ def _list_checks() -> dict[str, list[Check]]:
     if os.environ.get("ONEHALL_NOTIFY_DATABASE_URL"):
         checks["notify"] = table_checks.list_common("notify")
     if os.environ.get("ONEHALL_RATING_DATABASE_URL"):
-        checks["rating"] = rating_checks.list_checks(partial(_read, "cases", backup_age.load_time))
+        checks["rating"] = rating_checks.list_checks(partial(databases.read, "cases", backup_age.load_time))
     return checks
-
-
-def _read[T](
-    service: str, query: Callable[[Session], T], timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS
-) -> T:
-    database = database_of(service)
-    try:
-        return table_checks.read(database, query, timeout_seconds)
-    finally:
-        database.dispose()
 
 
 def load_catalogue(session: Session) -> Catalogue:
@@ -96,9 +119,8 @@ def load_catalogue(session: Session) -> Catalogue:
     return catalogue
 
 
-def _load_places(catalogue: Catalogue) -> Places:
-    directory = _read("cases", current_directory.read_entered)
-    return Places.of(directory, catalogue.handovers.successors)
+def _load_places(read_directory: Callable[[], Directory], catalogue: Catalogue) -> Places:
+    return Places.of(read_directory(), catalogue.handovers.successors)
 
 
 def _require_ciphers() -> Ciphers:

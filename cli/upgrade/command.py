@@ -11,10 +11,8 @@ import sqlalchemy.exc
 
 from chassis.config import settings
 from chassis.crypto.key_ids import KeyRef
-from cli.upgrade.checks import require_upgradable
 from cli.upgrade.exclusive_access import exclusive_access
 from cli.upgrade.status import Status, read_status
-from cli.upgrade.steps import run_upgrade
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.release import VERSION
 from onehall.contracts.topology import SERVICES
@@ -42,6 +40,9 @@ def upgrade(only_checks: bool, only_status: bool, free_bytes: int | None, key_co
         if only_status:
             click.echo(read_status(urls))
             return
+        # imported here, because it loads all services, which `--status` does not need
+        from cli.upgrade.checks import require_upgradable
+
         verified = require_upgradable(urls, free_bytes, key_copy)
         if only_checks:
             click.echo(f"Nothing stands in the way of the upgrade to {VERSION}.")
@@ -52,6 +53,8 @@ def upgrade(only_checks: bool, only_status: bool, free_bytes: int | None, key_co
 
 
 def _upgrade(urls: Mapping[str, str], verified: set[KeyRef]) -> None:
+    from cli.upgrade.steps import run_upgrade
+
     if read_status(urls) is Status.CURRENT:
         click.echo(f"nothing changed: the databases are those of {VERSION} already")
         return

@@ -7,15 +7,18 @@ response to the HEAD is sent before that happens.
 from __future__ import annotations
 
 from contextvars import ContextVar
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import anyio
 from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from gateway.http.routing import RouteIndex
 from onehall.contracts.calls import is_read
+
+if TYPE_CHECKING:
+    # it loads FastAPI, which other users of the RPC client do not need
+    from gateway.http.routing import RouteIndex
 
 _is_head: ContextVar[bool] = ContextVar("is_head", default=False)
 

@@ -19,12 +19,7 @@ from chassis.util.poll_intervals import scaled
 from gateway import city, metrics
 from gateway.files.store import STORE_ERRORS, FileStore, in_thread
 from gateway.files.upload_streaming import part_with
-from gateway.i18n import CATALOGUES
-from gateway.official_seals import documents
 from gateway.official_seals.service import NoAnswer, Refused, Sealed, SealService
-from gateway.printing import notices, printer, templates
-from gateway.printing.certificates.download import SEALED_LANGUAGE, render_result
-from gateway.printing.proofs.download import render_for_seal
 from gateway.rpc.calls import InternalError
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases
@@ -122,7 +117,10 @@ class Sealer:
             await self._postpone(task, UNEXPECTED)
 
     async def _seal(self, task: dict[str, Any]) -> None:
-        pdf = await self._unsealed_pdf(task)
+        # imported here, because the libraries that make and read PDFs are not needed until a seal is due
+        from gateway.official_seals import documents, unsealed_pdf
+
+        pdf = await unsealed_pdf.load_or_make(self._rpc, self._store, task, self._base_url)
         document = documents.of(task, pdf)
         with dependency_health.timed(dependency_health.SEALS, NoAnswer):
             sealed = await self._request(self._service.seal(document))
@@ -154,26 +152,6 @@ class Sealer:
             raise
         dependency_health.mark_up(dependency_health.SEALS)
         return response
-
-    async def _unsealed_pdf(self, task: dict[str, Any]) -> bytes:
-        """Return the document that the service is asked to seal. It is made at the first attempt."""
-        stored = await in_thread(self._store.read, task["id"], documents.UNSEALED_PART)
-        if stored is not None:
-            return stored
-        # the document bears the name and the colour of the platform, and this process does not poll for them
-        await city.refresh(self._rpc)
-        if "proof" in task:
-            pdf = await render_for_seal(task["proof"], self._base_url)
-        elif "notice" in task:
-            data = notices.template_data(task["notice"]["notice"], CATALOGUES[SEALED_LANGUAGE], self._base_url)
-            pdf = await printer.render(data, templates.RESULT)
-        else:
-            pdf = await render_result(self._rpc, self._store, task["printed"], SEALED_LANGUAGE, self._base_url)
-        # without a line break at its end, the signature that follows would break the rules for archives (ISO 19005-2,
-        # 6.1.9)
-        pdf += b"\n"
-        await in_thread(self._store.write, task["id"], documents.UNSEALED_PART, pdf)
-        return pdf
 
     async def _store_sealed(self, seal_id: str, sealed: Sealed, file: bytes) -> None:
         """Store a sealed document. If there is one already, that one stays."""

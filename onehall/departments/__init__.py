@@ -6,6 +6,8 @@ library needs only `onehall.contracts` and pika, the commands also need click, a
 joserfc.
 """
 
+from typing import TYPE_CHECKING, Any
+
 from onehall.departments.api import Api
 from onehall.departments.credentials import ClientCredentials, PersonToken
 from onehall.departments.dedupe import Dedupe, MemoryDedupe, SqliteDedupe
@@ -23,7 +25,9 @@ from onehall.departments.errors import (
     QueueNotFound,
     TryLater,
 )
-from onehall.departments.subscriber import Subscriber
+
+if TYPE_CHECKING:
+    from onehall.departments.subscriber import Subscriber
 
 __all__ = [
     "AccessRefused",
@@ -46,3 +50,12 @@ __all__ = [
     "Subscriber",
     "TryLater",
 ]
+
+
+def __getattr__(name: str) -> Any:
+    """Import `Subscriber` lazily. It loads the broker's client, which a register or an API client does not need."""
+    if name != "Subscriber":
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    from onehall.departments.subscriber import Subscriber
+
+    return Subscriber

@@ -9,10 +9,10 @@ from pathlib import Path
 
 from chassis.db.database import Session
 from chassis.domain import places_file
-from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
 from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
+from chassis.domain.regional_service import RegionalService
 from chassis.keys.service_key import ServiceKey
 from chassis.messaging import successor_routing
 from chassis.runtime.rpc_delegation import RpcWith

@@ -1,4 +1,4 @@
-"""The command `onehall catalogue`. It copies, imports, publishes, checks and withdraws service items."""
+"""The commands `onehall catalogue publish`, `withdraw`, `restore` and `check`."""
 
 from __future__ import annotations
 
@@ -9,17 +9,10 @@ from pathlib import Path
 from typing import Any
 
 import click
-import yaml
 
 from chassis.db.database import Database
 from cli.commands.catalogue import (
-    copy_templates,
-    document_links,
-    families,
-    import_guides,
-    import_lists,
     open_and_close,
-    read_form,
 )
 from cli.common import city_context
 from cli.common.catalogue_messages import print_errors, refuse
@@ -41,11 +34,10 @@ from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import LANGUAGES, WITHDRAWN, Catalogue, ServiceItem
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.source import bundle_updates
-from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.file_validation import Report, check_files
 from services.cases.catalogue.source.publishing import apply, plan_files
 from services.cases.catalogue.validation.error_messages import item_error, localize
-from services.cases.catalogue.validation.item_rules import as_if_open, errors_of, item_schema
+from services.cases.catalogue.validation.item_rules import as_if_open, errors_of
 from services.cases.city.store import count_bookings_of
 from services.cases.filing.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing.linking import commands as linking
@@ -56,24 +48,7 @@ _LANGUAGE = click.option(
 )
 
 
-@click.group()
-def catalogue() -> None:
-    """Copy, import, publish, check and withdraw service items."""
-
-
-catalogue.add_command(copy_templates.list_templates)
-catalogue.add_command(copy_templates.copy_template)
-catalogue.add_command(open_and_close.open_items)
-catalogue.add_command(open_and_close.close_items)
-catalogue.add_command(import_guides.import_list)
-catalogue.add_command(document_links.link_documents)
-catalogue.add_command(families.link_families)
-catalogue.add_command(import_lists.show_lists)
-catalogue.add_command(import_lists.import_shared_list)
-catalogue.add_command(read_form.read_form)
-
-
-@catalogue.command()
+@click.command()
 @click.argument("paths", nargs=-1, required=True, type=_FILE)
 @_LANGUAGE
 def publish(paths: tuple[Path, ...], language: str) -> None:
@@ -107,34 +82,7 @@ def publish(paths: tuple[Path, ...], language: str) -> None:
     click.echo(f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged")
 
 
-@catalogue.command()
-@click.argument("code")
-def export(code: str) -> None:
-    """Print the source of a service item, to edit and publish: export CODE > CODE.yaml
-
-    An item that has no source is printed in the long form. Raise its version before you publish it.
-    """
-    database = cases_database()
-    published = cache.published(database)
-    siblings = [] if code in published else [item for item in published.all() if item.service == code]
-    try:
-        items = siblings or withdrawal.require_items(published, [code])
-    except BrokenCatalogue as broken:
-        raise click.ClickException(str(broken)) from broken
-    with database.transaction() as session:
-        item = items[0]
-        content = store.load_sources(session, [item.code]).get(item.code)
-        if content and "regions" in content:
-            content = store.load_newest_source(session, list(split_by_region(content))) or content
-        if content is None:
-            description = store.load_last_open(session, item.code)[0] | {"version": item.version}
-            content = {key: description[key] for key in item_schema()["properties"] if key in description}
-    click.echo(yaml.safe_dump(content, allow_unicode=True, sort_keys=False, width=120).encode(), nl=False)
-    if content["code"] != code:
-        click.echo(f"Save this as {content['code']}.yaml", err=True)
-
-
-@catalogue.command()
+@click.command()
 @click.argument("codes", nargs=-1)
 @click.option("--successor", metavar="CODE", help="The item that people use instead.")
 @click.option("--demo", is_flag=True, help="Withdraw all items that have come with a release.")
@@ -174,7 +122,7 @@ def withdraw(codes: tuple[str, ...], successor: str | None, demo: bool, dry_run:
     )
 
 
-@catalogue.command()
+@click.command()
 @click.argument("codes", nargs=-1, required=True)
 def restore(codes: tuple[str, ...]) -> None:
     """Publish withdrawn service items again, as they were. Their drafts can be filed again."""
@@ -192,7 +140,7 @@ def restore(codes: tuple[str, ...]) -> None:
     print_errors(linking.publish_all(cases_database())["refused"].values())
 
 
-@catalogue.command()
+@click.command()
 @click.argument("paths", nargs=-1, type=_FILE)
 @click.option("--shipped", is_flag=True, help="Check the items that come with this release, without a database.")
 @_LANGUAGE

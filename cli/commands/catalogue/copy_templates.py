@@ -1,4 +1,4 @@
-"""The commands `onehall catalogue templates` and `copy`, which make a city's items from the shipped ones."""
+"""The command `onehall catalogue copy`, which makes a city's items from the shipped ones."""
 
 from __future__ import annotations
 
@@ -19,12 +19,6 @@ from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
 from cli.common.suggestions import did_you_mean
-from cli.common.tables import (
-    Column,
-    Record,
-    print_list,
-    with_json_lines,
-)
 from onehall.contracts import region_code, typed
 from onehall.contracts.city import Directory
 from onehall.contracts.fuzzy_lookup import Spellings
@@ -44,32 +38,6 @@ class _City(NamedTuple):
     directory: Directory
     is_declared: bool
     in_use: Directory
-
-
-_COLUMNS = (
-    Column("CODE", "code"),
-    Column("NAME", lambda template: template["name"]["zh-Hans"]),
-    Column("IN ENGLISH", lambda template: template["name"]["en"] + _describe_parts(template), wraps=True),
-)
-
-
-@click.command("templates")
-@with_json_lines
-def list_templates(as_json: bool) -> None:
-    """List the service items that `copy` can make."""
-    print_list(_load_templates(), _COLUMNS, as_json=as_json, empty="There are no templates.")
-
-
-def _load_templates() -> Iterator[Record]:
-    for item in yaml_loader.shipped().all():
-        parts = [part.item for part in item.parts] if item.is_joint else []
-        yield {"code": item.code, "name": dict(item.name), "parts": parts}
-    for code, name in short_templates.names().items():
-        yield {"code": code, "name": dict(name), "parts": []}
-
-
-def _describe_parts(template: Record) -> str:
-    return f" (parts: {', '.join(template['parts'])})" if template["parts"] else ""
 
 
 @click.command("copy")

@@ -16,7 +16,6 @@ from chassis.formats.spreadsheets.footers import is_labelled, is_total
 from chassis.formats.spreadsheets.review import Reason
 from chassis.formats.spreadsheets.sheet_reader import TooManyRows, open_sheet
 from chassis.formats.spreadsheets.table_reader import BrokenTable
-from cli.commands.catalogue.import_report import translate
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
@@ -192,4 +191,7 @@ def _entries_of(rows: dict[int, dict[str, str]]) -> tuple[list[ListEntry], list[
 
 
 def _translate(english: str, **values: object) -> str:
+    # imported here, because it loads the import of guides, which `lists` does not need
+    from cli.commands.catalogue.import_report import translate
+
     return translate(english).format(**values)

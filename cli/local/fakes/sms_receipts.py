@@ -7,10 +7,6 @@ import threading
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 
-import httpx2
-
-from chassis.net.ca_bundle import internal_authorities_for
-
 _SECONDS = 1.0
 """How many seconds after sending a message the local provider reports that it has arrived."""
 
@@ -28,6 +24,11 @@ class Receipts:
         threading.Timer(_SECONDS, self._post, (number, serial)).start()
 
     def _post(self, number: str, serial: str) -> None:
+        # imported here, because no other fake server needs the HTTP client
+        import httpx2
+
+        from chassis.net.ca_bundle import internal_authorities_for
+
         result = {
             "user_receive_time": f"{datetime.now(_ZONE):%Y-%m-%d %H:%M:%S}",
             "nationcode": "86" if number.startswith("+86") else "",

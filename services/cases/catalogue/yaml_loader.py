@@ -69,4 +69,4 @@ def _read(path: Path) -> dict[str, Any]:
 @cache
 def shipped() -> Catalogue:
     """Return the shipped items as a catalogue, for tests and for tools without a database."""
-    return Catalogue(ServiceItem(description) for description in read_folder())
+    return Catalogue(ServiceItem(description) for description in read_shipped())

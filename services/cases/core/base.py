@@ -9,8 +9,8 @@ from functools import cache
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
+from chassis.domain.regional_service import RegionalService
 from chassis.keys.service_key import ServiceKey
 from chassis.messaging import successor_routing
 from chassis.runtime.rpc_delegation import RpcWith

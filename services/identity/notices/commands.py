@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from chassis.db.database import Session
@@ -25,8 +26,9 @@ from services.identity.core import metrics
 from services.identity.core import store as identity_store
 from services.identity.notices import retry_policy, store
 from services.identity.notices.store import Snapshot
-from services.identity.oauth.logout_token import logout_token
-from services.identity.oauth.tokens import Issuer
+
+if TYPE_CHECKING:
+    from services.identity.oauth.tokens import Issuer
 
 log = logging.getLogger(__name__)
 
@@ -67,7 +69,7 @@ class LogoutMessage:
         return [("content-type", "application/x-www-form-urlencoded"), ("user-agent", _USER_AGENT)]
 
 
-LoadIssuer = Callable[[Session], Issuer]
+type LoadIssuer = Callable[[Session], Issuer]
 Attempt = tuple[LogoutMessage, Result]
 
 
@@ -79,6 +81,9 @@ def take_due(
     notices = logout_queue.claim(session, now, now + LEASE, busy, MAX_PER_CLIENT, limit)
     if not notices:
         return []
+    # imported here, because the OAuth library is not needed until a notice is due
+    from services.identity.oauth.logout_token import logout_token
+
     issuer = load_issuer(session)
     names = {notice.client_id for notice in notices}
     clients = {name: client for name in names if (client := identity_store.get_client(session, name)) is not None}

@@ -4,6 +4,7 @@ upstreams who signs in there and who works at their offices, until it gets SIGTE
 from __future__ import annotations
 
 import asyncio
+from typing import TYPE_CHECKING
 
 from chassis.config import settings
 from chassis.db import deadlines, schema_check, startup_log
@@ -20,13 +21,18 @@ from services.identity.notices.settings import NoticeSettings
 from services.identity.notices.staff_sync_scheduler import run_staff_sync
 from services.identity.notices.upstream_and_registry_calls import GatewayRequests
 from services.identity.oauth.pairwise_subjects import Subjects
-from services.identity.oauth.signing_keys import load_keys
-from services.identity.oauth.tokens import Issuer
+
+if TYPE_CHECKING:
+    from services.identity.oauth.tokens import Issuer
 
 _CONNECTIONS = 2
 
 
 def issuer(session: Session, configuration: NoticeSettings) -> Issuer:
+    # imported here, because the OAuth library is not needed until a notice is due
+    from services.identity.oauth.signing_keys import load_keys
+    from services.identity.oauth.tokens import Issuer
+
     key = configuration.cookie_key.get_secret_value()
     other = configuration.other_cookie_key.get_secret_value() if configuration.other_cookie_key else None
     keys = load_keys(session, Cipher(key, "signing-keys", other), clock.now())

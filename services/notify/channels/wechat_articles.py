@@ -27,7 +27,6 @@ from services.notify.channels.base import (
 )
 from services.notify.channels.response_values import read_integer
 from services.notify.channels.wechat_account import OF_THE_ACCOUNT, NoAnswer, WechatAccount
-from services.notify.channels.wechat_picture_conversion import as_small_jpeg
 
 REMOVED: Final = "bulletin.removed"
 """The value of `Message.template` that asks to delete an article instead of publishing one."""
@@ -118,6 +117,9 @@ class Articles:
         return str((await self._do_once("/cgi-bin/draft/add", {"articles": [draft]}))["media_id"])
 
     async def _read(self, url: str) -> bytes:
+        # imported here, because only articles with a picture need Pillow
+        from services.notify.channels.wechat_picture_conversion import as_small_jpeg
+
         try:
             response = await self._files.get(url)
             return await asyncio.to_thread(as_small_jpeg, response.raise_for_status().content)

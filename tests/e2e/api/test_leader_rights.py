@@ -12,7 +12,7 @@ from dataclasses import replace
 import pytest
 
 from chassis.db.database import Database
-from chassis.domain.actor_region import RegionalService
+from chassis.domain.regional_service import RegionalService
 from chassis.runtime.rpc import Rpc
 from cli.demo.stories import ITEM
 from onehall.contracts.actors import LEADER, Actor

@@ -10,7 +10,7 @@ import pytest
 
 from chassis.config.settings import load
 from chassis.db.database import Database
-from chassis.domain.actor_region import RegionalService
+from chassis.domain.regional_service import RegionalService
 from chassis.runtime.rpc_over_http import reply_to_caller
 from chassis.runtime.service import Service
 from cli.local.platform import Platform

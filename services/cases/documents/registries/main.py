@@ -16,10 +16,8 @@ from chassis.util import clock
 from onehall.contracts.actors import SYSTEM
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.core.encryption import ciphers_of
-from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence_sources.domain import ClaimedQuestion
 from services.cases.documents.registries.adapter import Answer
-from services.cases.documents.registries.answer_delivery import deliver
 from services.cases.documents.registries.kind_lookup import KindLookup
 from services.cases.documents.registries.record_worker import RecordWorker
 from services.cases.documents.registries.settings import RegistrySettings
@@ -34,6 +32,10 @@ async def run(database: Database, configuration: RegistrySettings) -> None:
     catalogue = LiveCatalogue()
 
     def hand_on(session: Session, claimed: ClaimedQuestion, answer: Answer) -> bool:
+        # imported here, because these load much of `cases`, which is not needed until a register has answered
+        from services.cases.core.transaction import Transaction
+        from services.cases.documents.registries.answer_delivery import deliver
+
         read_catalogue = partial(catalogue.current, database)
         tx = Transaction(session, SYSTEM, clock.now(), ciphers, read_catalogue)
         return deliver(tx, claimed, answer)

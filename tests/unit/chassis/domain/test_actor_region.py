@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from chassis.domain.actor_region import RegionalService
 from chassis.domain.places import Places
+from chassis.domain.regional_service import RegionalService
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.regions import is_competent, is_within

@@ -22,8 +22,8 @@ from typing import Any
 import httpx2
 import pytest
 import trustme
-from fastapi import HTTPException
 from pydantic import SecretStr
+from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect
 
 from chassis.formats.errors import FileRefused
