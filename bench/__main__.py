@@ -19,6 +19,7 @@ from psycopg2.extensions import set_wait_callback
 from psycopg2.extras import wait_select
 
 from bench import large_database
+from bench.commands import report_commands
 from bench.parts.demo_platform import report_cost, report_figures, report_hall, report_platform, report_records
 from bench.parts.rules import report_rules
 from bench.parts.scalability import report_guides, report_history, report_ratings, report_scale, report_upgrade
@@ -89,6 +90,7 @@ PARTS: dict[str, Callable[[Table, Path], None]] = {
     "ratings": report_ratings,
     "hall": report_hall,
     "records": report_records,
+    "commands": report_commands,
     "figures": report_figures,
     "cost": report_cost,
     "size": report_size,
