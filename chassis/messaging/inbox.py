@@ -103,12 +103,14 @@ class FirstEvents:
         self._begun: set[tuple[str, str, str]] = set()
         if not any(first_ids.values()):
             return
-        subjects = sorted(first_ids)
-        values = {
-            "sources": [source for source, _ in subjects],
-            "subjects": [subject for _, subject in subjects],
-            "first_ids": [first_ids[subject] for subject in subjects],
-        }
+        sources = []
+        subjects = []
+        ids = []
+        for source, name in sorted(first_ids):
+            sources.append(source)
+            subjects.append(name)
+            ids.append(first_ids[source, name])
+        values = {"sources": sources, "subjects": subjects, "first_ids": ids}
         for source, name, event_id in _BEGIN.execute(session, values):
             self._begun.add((source, name, event_id))
 

@@ -127,7 +127,7 @@ def _types_of_fields(event_class: type[Event]) -> dict[str, object]:
 
 
 def _read_data(event_class: type[Event], data: dict[str, Any]) -> Event:
-    known = _types_of_fields(event_class)
+    known = _types_of_fields(event_class)  # type: ignore[arg-type]  # mypy sees the hash of an instance
     event = event_class(**{name: value for name, value in data.items() if name in known})
     for name, type_name in known.items():
         value = getattr(event, name)
