@@ -1,19 +1,20 @@
-"""Measures how long a citizen with a thousand cases waits for their own pages. The time is compared with an empty call
-through the gateway."""
+"""Measures how long a citizen with a thousand cases waits for their own pages. The time is compared with that of a
+citizen who has just enough cases to fill the pages."""
 
 from __future__ import annotations
 
 import asyncio
 import statistics
 import time
+from collections.abc import Iterator
 from contextlib import closing
+from dataclasses import dataclass
 
 import httpx2
 import psycopg2
 
 from bench.support import seed_cases
 from bench.support.backfills import run_backfills
-from bench.support.filings import measure_empty_call
 from bench.support.http_load import RESPONSE_TIMEOUT, Connection, Request
 from cli.demo.stories import ITEM, PASSWORD
 from cli.local.platform import Platform
@@ -22,36 +23,58 @@ from services.cases.catalogue.yaml_loader import shipped
 USERNAME = "citizen2"
 """The citizen who gets the thousand cases. Other measurements file nothing for this citizen."""
 CASES = 1_000
+FEW = 40
+FEW_USERNAME = "owner"
+TURNS = 10
 READS = 300
 PAGES = {"my cases": "/cases", "the first page": "/"}
 
 
-def measure(platform: Platform) -> tuple[float, dict[str, float]]:
-    """Return the time of an empty call through the gateway, and the time of each page. All are medians in
-    milliseconds."""
-    _fill(
-        platform.environment["ONEHALL_CASES_DATABASE_URL"],
-        platform.environment["ONEHALL_CASES_KEY"],
-        account_of(platform, USERNAME),
-    )
+@dataclass(frozen=True, slots=True)
+class PageTimes:
+    """Medians in milliseconds."""
+
+    name: str
+    with_many: float
+    with_few: float
+
+
+def measure(platform: Platform) -> Iterator[PageTimes]:
+    """The two citizens take turns, so that other load on the machine slows them alike."""
+    _fill(platform)
     run_backfills(platform)
-    empty = measure_empty_call(platform)
-    cookies = sign_in(platform.environment["ONEHALL_BASE_URL"], USERNAME)
+    base = platform.environment["ONEHALL_BASE_URL"]
     port = int(platform.environment["ONEHALL_PORT"])
-    return empty, {name: asyncio.run(read(port, path, cookies)) for name, path in PAGES.items()}
+    of_many = sign_in(base, USERNAME)
+    of_few = sign_in(base, FEW_USERNAME)
+    for name, path in PAGES.items():
+        with_many = []
+        with_few = []
+        for _ in range(TURNS):
+            with_many.append(asyncio.run(read(port, path, of_many, READS // TURNS)))
+            with_few.append(asyncio.run(read(port, path, of_few, READS // TURNS)))
+        yield PageTimes(name, statistics.median(with_many), statistics.median(with_few))
 
 
-def _fill(url: str, key: str, citizen: str) -> None:
-    """Give the citizen a thousand cases.
+def _fill(platform: Platform) -> None:
+    """Give both citizens their cases, with the same mix of ages and states.
 
     They belong to a service item that exists, because the pages use its texts to say what is missing.
     """
-    seed_cases.fill(url, citizen, 1, CASES, own=CASES)
-    seed_cases.encrypt_forms(url, key)
+    url = platform.environment["ONEHALL_CASES_DATABASE_URL"]
+    citizen = account_of(platform, USERNAME)
+    seed_cases.fill(url, citizen, 1, CASES + FEW, own=CASES + FEW)
+    seed_cases.encrypt_forms(url, platform.environment["ONEHALL_CASES_KEY"])
     with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
         values = {"item": ITEM, "version": shipped().get(ITEM).version, "citizen": citizen}
         cursor.execute(
             "UPDATE cases SET item = %(item)s, item_version = %(version)s WHERE applicant = %(citizen)s", values
+        )
+        cursor.execute("SELECT number FROM cases WHERE applicant = %s ORDER BY number DESC", (citizen,))
+        numbers = [number for (number,) in cursor.fetchall()]
+        sample = numbers[:: len(numbers) // FEW][:FEW]
+        cursor.execute(
+            "UPDATE cases SET applicant = %s WHERE number = ANY (%s)", (account_of(platform, FEW_USERNAME), sample)
         )
 
 

@@ -1,25 +1,24 @@
 """Benchmarks how fast notifications are sent.
 
-Many emails are compared with a plain loop that uses `smtplib`, and single messages with an empty call through the
-gateway.
+Many emails are compared with a plain loop that sends each with `smtplib`, and records it with a commit.
 """
 
 from __future__ import annotations
 
 import operator
-import smtplib
 import statistics
 import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
 import psycopg2
 from psycopg2.extras import execute_values
 
-from bench.support.filings import measure_empty_call
+from bench import bare_steps
 from chassis.db.database import Database
 from cli.local.platform import Platform
 from onehall.contracts.actors import Actor
@@ -27,9 +26,6 @@ from services.identity.authentication.otp.commands import issue_code
 from services.identity.authentication.otp.domain import Recipient
 from services.identity.core.key_derivation import Keys
 from services.identity.core.transaction import Call, Configuration
-from services.notify.channels.base import Message
-from services.notify.channels.mail_mime import compose
-from services.notify.rendering import Text
 from tests.support.factories.demo_users import People
 from tests.support.servers.processes import wait_until
 
@@ -70,36 +66,48 @@ def measure_mails(platform: Platform) -> tuple[float, float]:
 
 
 def _send_bare(platform: Platform) -> float:
-    text = Text("Your draft has been deleted: -", "Hello,\n\n" + "It was never filed, so it has been deleted.\n" * 6)
-
     def send(share: int) -> None:
-        with smtplib.SMTP("127.0.0.1", platform.ports["smtp"]) as smtp:
+        with closing(bare_steps.BareClient(platform)) as client:
             for _ in range(share):
-                message = Message(str(uuid.uuid4()), "b@example.org", "en", text, datetime.now(UTC), "draft.expired")
-                smtp.sendmail("a@example.org", message.address, compose("OneHall <a@example.org>", message))
+                client.send_mail()
+                client.commit()
 
-    started = time.perf_counter()
-    with ThreadPoolExecutor(CONNECTIONS) as pool:
+    with bare_steps.table(platform), ThreadPoolExecutor(CONNECTIONS) as pool:
+        started = time.perf_counter()
         list(pool.map(send, [MAILS // CONNECTIONS] * CONNECTIONS))
-    return MAILS / (time.perf_counter() - started)
+        return MAILS / (time.perf_counter() - started)
 
 
-def measure_single(platform: Platform) -> tuple[float, float, float]:
-    """Return three medians in milliseconds.
+@dataclass(frozen=True, slots=True)
+class SingleMessages:
+    """Medians in milliseconds, on an idle platform."""
 
-    They are the times of an empty call through the gateway, from an event to its email at the mail server, and from a
-    sign-in code to the provider of text messages.
-    """
-    echo = measure_empty_call(platform)
+    mail: float
+    """From an event to its email at the mail server."""
+    code: float
+    """From a sign-in code to the provider of text messages."""
+    lookup: float
+    """Reading a case over the API."""
+
+
+def measure_single(platform: Platform) -> SingleMessages:
     people = People(platform)
+    lookups = []
     for _ in range(SINGLE):
-        people.file().raise_for_status()
+        number = people.file().raise_for_status().json()["number"]
         _wait_until_idle(platform)
+        time.sleep(bare_steps.IDLE_SECONDS)
+        lookups.append(people.sign_in("citizen").get(f"/api/v1/cases/{number}").raise_for_status().elapsed)
+        time.sleep(bare_steps.IDLE_SECONDS)
     mails = _seconds_to_send(platform, "cases", "case.submitted", "mail")
     _issue_codes(platform)
     codes = _seconds_to_send(platform, "identity", "code.issued", "code-sms")
     people.leave()
-    return echo, statistics.median(mails) * 1000, statistics.median(codes) * 1000
+    return SingleMessages(
+        mail=1000 * statistics.median(mails),
+        code=1000 * statistics.median(codes),
+        lookup=1000 * statistics.median(lookup.total_seconds() for lookup in lookups),
+    )
 
 
 def _issue_codes(platform: Platform) -> None:

@@ -1,4 +1,8 @@
-"""Compares an enquiry with a filing, and measures what a hanging register does to everybody else."""
+"""Compares an enquiry with a filing, and measures what a hanging register does to everybody else.
+
+An enquiry begins as a filing does, and a register gets a request where the applicant gets an email. But its result is
+then polled for. So its yardstick is a filing and a read of the case, and for its time also the wait for the first poll.
+"""
 
 from __future__ import annotations
 
@@ -15,10 +19,12 @@ import psycopg2
 
 from bench.support import filings, resource_usage
 from bench.support.http_load import Connection, Request, send_at
+from bench.support.mailbox import Mails
 from bench.support.results_table import Result
 from cli.demo.oidc_client import Client, sign_in
 from cli.demo.stories import PASSWORD, SECRET
 from cli.local.platform import Platform
+from gateway.usecases.enquiries import POLL_DELAYS
 from services.cases.documents.records.enquiries import ACCOUNT_LIMIT
 
 COUNT = 300
@@ -33,6 +39,7 @@ _HANGING = "provident-fund"
 @dataclass(frozen=True, slots=True)
 class Medians:
     filing: float
+    read: float
     enquiry: float
 
 
@@ -40,18 +47,20 @@ def measure(platform: Platform, count: int = COUNT, seconds: int = SECONDS) -> I
     with closing(psycopg2.connect(platform.environment["ONEHALL_CASES_DATABASE_URL"])) as database:
         database.autocommit = True
         bench = _Bench(platform, database)
-        bench.file_many(10)
+        asyncio.run(bench.file_and_read_many(10))
         asyncio.run(bench.enquire_many(10))
 
         began = _count_cpu(platform)
         asyncio.run(bench.enquire_many(count))
         enquired = _count_cpu(platform)
-        bench.file_many(count)
+        asyncio.run(bench.file_and_read_many(count))
         filed = _count_cpu(platform)
-        yield _compare("CPU of an enquiry over a filing", (enquired - began) / count, (filed - enquired) / count, 1.0)
+        name = "CPU of an enquiry over a filing and a read"
+        yield _compare(name, (enquired - began) / count, (filed - enquired) / count, 1.0)
 
         idle = asyncio.run(bench.time_both(seconds, load=0))
-        yield _compare("time of an enquiry over a filing", idle.enquiry, idle.filing, 3.0)
+        name = "its time over these and the wait for a poll"
+        yield _compare(name, idle.enquiry, idle.filing + POLL_DELAYS[0] + idle.read, 1.0)
 
         healthy = asyncio.run(bench.time_both(seconds, LOAD))
         # the kernel accepts connections to this socket, and nobody responds
@@ -78,8 +87,13 @@ class _Bench:
         with self._database.cursor() as cursor:
             cursor.execute(statement, values)
 
-    def file_many(self, count: int) -> None:
-        filings.file_many(self._platform, self._filer, self._form, count, connections=1)
+    async def file_and_read_many(self, count: int) -> None:
+        mails = Mails(self._platform.state)
+        with closing(await Connection.open(self._port)) as connection:
+            for _ in range(count):
+                filed = await connection.send(filings.filing(self._filer, self._form), 201)
+                await self._read(connection, filed)
+        mails.wait_for(count)
 
     async def enquire_many(self, count: int) -> None:
         with closing(await Connection.open(self._port)) as connection:
@@ -93,18 +107,28 @@ class _Bench:
         )
         loading = asyncio.create_task(others)
         filing_times = []
+        read_times = []
         enquiry_times = []
         until = time.monotonic() + seconds
         with closing(await Connection.open(self._port)) as connection:
             while time.monotonic() < until:
                 enquiry_times.append(await self._enquire(connection))
                 began = time.perf_counter()
-                await connection.send(filings.filing(self._filer, self._form), 201)
+                filed = await connection.send(filings.filing(self._filer, self._form), 201)
                 filing_times.append(time.perf_counter() - began)
+                await asyncio.sleep(POLL_DELAYS[0])
+                read_times.append(await self._read(connection, filed))
                 # the filing's events and mail would slow the next enquiry
                 await asyncio.sleep(0.15)
         await loading
-        return Medians(statistics.median(filing_times), statistics.median(enquiry_times))
+        return Medians(statistics.median(filing_times), statistics.median(read_times), statistics.median(enquiry_times))
+
+    async def _read(self, connection: Connection, filed: bytes) -> float:
+        """Return the seconds that it takes to read the case of a filing's response."""
+        path = f"/api/v1/cases/{json.loads(filed)['number']}"
+        began = time.perf_counter()
+        await connection.send(Request(path, headers=(f"Authorization: Bearer {self._filer}",)), 200)
+        return time.perf_counter() - began
 
     async def _enquire(self, connection: Connection) -> float:
         """Return the seconds until the client has the record."""

@@ -10,6 +10,7 @@ import trustme
 
 from bench import (
     automatic_filing,
+    bare_steps,
     capacity,
     catalogue_search,
     citizen_pages,
@@ -37,11 +38,17 @@ STEADY = 1 / 3
 It represents a busy day."""
 
 READ_AIM = 5
-"""How many empty calls a read may take: a citizen's list, or a search."""
-SEND_AIM = 20
-"""How many empty calls an event may take to a mail server or a webhook. Both get it from a sender that records it."""
-QUEUE_AIM = 3
-"""How many empty calls an event may take to a subscriber: one each for the commit, the relay and the broker."""
+"""How many empty calls a search may take."""
+WEBHOOK_AIM = 20
+"""How many empty calls an event may take to a webhook, which gets it from a sender that records it."""
+STEPS_AIM = 2
+"""The platform may add as much to the bare steps (`bench.bare_steps`) as these take themselves."""
+QUEUE_AIM = STEPS_AIM / (1 - STEADY)
+"""The same under the steady load. Work waits for a processor then, by the factor of a queue (M/M/1)."""
+HISTORY_AIM = 2
+"""A long history may add as much to a page as the page takes itself."""
+CORES = 2
+"""The smallest machine for which the aims hold."""
 
 
 def report_platform(table: Table, state: Path) -> None:
@@ -126,40 +133,39 @@ def capacity_results(platform: Platform) -> Iterator[Result]:
 
 def throughput_results(platform: Platform) -> Iterator[Result]:
     measured = throughput.measure(platform, capacity.share(platform, 1, seconds=15).count)
-    # Both aims are measured ratios, which guard against getting worse. An echo is one RPC without a database, but a
-    # filing is committed, relayed, consumed and emailed, and a login has five requests and signs tokens.
-    for name, rate, target in (
-        ("filings, mails out,", measured.filings, 0.11),
-        ("logins of five requests", measured.logins, 0.12),
-    ):
-        label = f"{name} over an echo RPC ({rate:,.0f}/{measured.echoes:,.0f} a second)"
-        yield Result.at_least(label, rate / measured.echoes, target)
+    bare = 1000 / bare_steps.measure(platform, 0).filing(measure_empty_call(platform))
+    name = f"filings, mails out, over bare steps in a row ({measured.filings:,.0f}/{bare:,.0f} a second)"
+    # the bare steps keep one core busy, and the platform has all of them
+    yield Result.at_least(name, measured.filings / bare, CORES / STEPS_AIM)
+    name = f"logins of five requests over an echo RPC ({measured.logins:,.0f}/{measured.echoes:,.0f} a second)"
+    # the aim is a measured ratio, which guards against getting worse: a login has five requests and signs tokens
+    yield Result.at_least(name, measured.logins / measured.echoes, 0.12)
 
 
 def notification_results(platform: Platform) -> Iterator[Result]:
-    empty, mail, code = notifications.measure_single(platform)
-    yield _over_empty_call("event to mail server", mail, empty, SEND_AIM)
-    yield _over_empty_call("code to provider", code, empty, 40)
+    single = notifications.measure_single(platform)
+    steps = bare_steps.measure(platform, bare_steps.IDLE_SECONDS)
+    yield _over_bare_steps("event to mail server", single.mail, steps.event_to_mail(single.lookup), STEPS_AIM)
+    yield _over_empty_call("code to provider", single.code, measure_empty_call(platform), 40)
     sent, bare = notifications.measure_mails(platform)
-    name = f"mails over a smtplib loop with as many connections ({sent:,.0f}/{bare:,.0f} a second)"
-    # the aim is the measured ratio: unlike the loop, the sender also renders each email, and records its outcome
-    yield Result.at_least(name, sent / bare, 0.37)
+    name = f"mails over a loop that sends and commits each ({sent:,.0f}/{bare:,.0f} a second)"
+    yield Result.at_least(name, sent / bare, 1 / STEPS_AIM)
 
 
 def page_results(platform: Platform) -> Iterator[Result]:
-    empty, pages = citizen_pages.measure(platform)
-    for name, spent in pages.items():
-        yield _over_empty_call(f"{name} of a citizen with 1,000", spent, empty, READ_AIM)
+    for page in citizen_pages.measure(platform):
+        name = f"{page.name}, 1,000 cases over {citizen_pages.FEW} ({page.with_many:.1f}/{page.with_few:.1f} ms)"
+        yield Result.at_most(name, page.with_many / page.with_few, HISTORY_AIM)
 
 
 def latency_results(platform: Platform) -> Iterator[Result]:
     load = capacity.share(platform, STEADY, seconds=20)
     median, p99 = event_latency.measure(platform, load)
-    empty = measure_empty_call(platform)
+    bare = bare_steps.measure(platform, bare_steps.IDLE_SECONDS).event
     yield Result(f"commit to department, median at {load.rate:.0f} filings a second", f"{median:.1f} ms")
-    yield _over_empty_call("  the median", median, empty, QUEUE_AIM)
+    yield _over_bare_steps("  the median", median, bare, QUEUE_AIM)
     # in a queue with random arrivals (M/M/1), the 99th percentile is 6.6 times the median; an even load must do better
-    yield _over_empty_call("  the 99th percentile", p99, empty, 6 * QUEUE_AIM)
+    yield _over_bare_steps("  the 99th percentile", p99, bare, 6 * QUEUE_AIM)
 
 
 def subscriber_results(platform: Platform) -> Iterator[Result]:
@@ -182,7 +188,7 @@ def webhook_results(platform: Platform, ca: trustme.CA) -> Iterator[Result]:
     rare, steady = (capacity.share(platform, part, seconds=20) for part in (1 / 40, 1 / 15))
     empty = measure_empty_call(platform)
     median, ratio = webhook_latency.measure(platform, ca, rare, steady)
-    yield _over_empty_call("commit to webhook, idle median,", median, empty, SEND_AIM)
+    yield _over_empty_call("commit to webhook, idle median,", median, empty, WEBHOOK_AIM)
     yield Result.at_most("95th percentile of nine webhooks, the tenth dead over alive", ratio, 1.10)
 
 
@@ -194,6 +200,10 @@ def cost_results(platform: Platform) -> Iterator[Result]:
     yield Result("a filing with its mail, statements of all services", f"{sum(measured.statements.values()):.1f}")
     for name, count in sorted(measured.statements.items(), key=lambda item: -item[1]):
         yield Result(f"  {name}", f"{count:.1f}")
+
+
+def _over_bare_steps(name: str, spent: float, bare: float, aim: float) -> Result:
+    return Result.at_most(f"{name} over its bare steps ({spent:.1f}/{bare:.1f} ms)", spent / bare, aim, "{:.1f}")
 
 
 def _over_empty_call(name: str, spent: float, empty: float, aim: float) -> Result:
