@@ -43,7 +43,7 @@ POLL_SECONDS = 5.0
 """How often the relay reads the outbox table without a notification of new rows. Usually a notification wakes it, but
 one may be lost with its connection."""
 
-PAUSE_EACH = 0.01
+PAUSE_EACH = 0.015
 MAX_PAUSE = 0.05
 """The pause after a read, in seconds: for each further transaction whose events it has found, and at most. A batch
 costs the relay, the broker and the consumers little more than one event does."""
@@ -54,7 +54,7 @@ _ENDED = AMQPConnectionError("the term as leader has ended")
 def pause_after(rows: Sequence[Row]) -> float:
     """Return for how many seconds new events are collected after these were read.
 
-    There is no pause while the relay keeps up with single commits, nor while it works off a backlog. Below 100 commits
+    There is no pause while the relay keeps up with single commits, nor while it works off a backlog. Below 66 commits
     a second, each pause is shorter than the one before.
     """
     if not rows or len(rows) == BATCH:
