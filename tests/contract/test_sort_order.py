@@ -35,6 +35,7 @@ OTHER_KEYS = {
     # a row number
     "services/cases/core/holdings/earlier_approvals.py": {"age"},
     # the index in an array
+    "chassis/messaging/inbox.py": {"place"},
     "services/cases/integrations/legacy_import/store.py": {"place"},
     "services/notify/deliveries.py": {"place"},
     # no key: the order only selects an index, and the rows become a set
