@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
-from sqlalchemy import ColumnClause, select, tuple_, update
+from sqlalchemy import ColumnClause, literal_column, select, text, tuple_
 from sqlalchemy.sql.expression import TableClause
 
 from chassis.crypto.encryption import DataCipher, DecryptionError
@@ -48,28 +48,50 @@ class EncryptedColumn:
         return self.associated_data(key[0] if isinstance(self.key, str) else key)
 
 
-def reencrypt(database: Database, encrypted: EncryptedColumn, cipher: DataCipher) -> tuple[int, int]:
+class _Location(NamedTuple):
+    """Where PostgreSQL keeps a row, whatever the type of its key. It does not change while the row is locked."""
+
+    tableoid: int
+    ctid: str
+
+
+class _LockedRow(NamedTuple):
+    key: RowKey
+    value: bytes
+    location: _Location
+
+
+def reencrypt(
+    database: Database,
+    encrypted: EncryptedColumn,
+    cipher: DataCipher,
+    progress: Callable[[int], object] | None = None,
+) -> tuple[int, int]:
     """Re-encrypt the values of a column with the current key, if they have another one. Return how many were changed,
-    and how many cannot be decrypted.
+    and how many cannot be decrypted. `progress` gets the number of rows that were read so far.
 
     Each batch is a transaction of its own, in the order of the primary key. Its rows are locked, so that no change is
     lost. It is safe to stop this and to repeat it. If a process that still has the old key writes a value concurrently,
     the next run finds it.
     """
-    done = undecryptable = 0
+    read = done = undecryptable = 0
     after: RowKey | None = None
     while True:
+        changed: dict[_Location, bytes] = {}
         with database.transaction() as session:
             keys = _list_keys(session, encrypted, after)
-            for key, value in _lock(session, encrypted, keys):
+            for row in _lock(session, encrypted, keys):
                 try:
-                    reencrypted = cipher.reencrypt(bytes(value), encrypted.associated_data_of(key))
+                    reencrypted = cipher.reencrypt(row.value, encrypted.associated_data_of(row.key))
                 except DecryptionError:
                     undecryptable += 1
                     continue
                 if reencrypted is not None:
-                    _save(session, encrypted, key, reencrypted)
-                    done += 1
+                    changed[row.location] = reencrypted
+            done += _save(session, encrypted, changed)
+        read += len(keys)
+        if progress:
+            progress(read)
         if len(keys) < BATCH_SIZE:
             return done, undecryptable
         after = keys[-1]
@@ -84,14 +106,32 @@ def _list_keys(session: Session, encrypted: EncryptedColumn, after: RowKey | Non
     return [tuple(row) for row in session.execute(found)]
 
 
-def _lock(session: Session, encrypted: EncryptedColumn, keys: list[RowKey]) -> list[tuple[RowKey, bytes]]:
+def _lock(session: Session, encrypted: EncryptedColumn, keys: list[RowKey]) -> list[_LockedRow]:
     if not keys:
         return []
     key, column = encrypted.key_columns, encrypted.table.c[encrypted.column]
-    found = select(*key, column).where(tuple_(*key) >= keys[0], tuple_(*key) <= keys[-1], column.is_not(None))
-    return [(tuple(row[:-1]), row[-1]) for row in session.execute(found.order_by(*key).with_for_update())]
+    found = select(column, literal_column("tableoid"), literal_column("ctid"), *key)
+    found = found.where(tuple_(*key) >= keys[0], tuple_(*key) <= keys[-1], column.is_not(None))
+    rows = []
+    for value, tableoid, ctid, *row_key in session.execute(found.order_by(*key).with_for_update()):
+        rows.append(_LockedRow(tuple(row_key), bytes(value), _Location(tableoid, ctid)))
+    return rows
 
 
-def _save(session: Session, encrypted: EncryptedColumn, key: RowKey, value: bytes) -> None:
-    this = tuple_(*encrypted.key_columns) == key
-    session.execute(update(encrypted.table).where(this).values({encrypted.column: value}))
+def _save(session: Session, encrypted: EncryptedColumn, changed: Mapping[_Location, bytes]) -> int:
+    if not changed:
+        return 0
+    # without `ANY`, the planner may read the whole table for the join
+    statement = f"""
+        UPDATE "{encrypted.table.name}" AS stored SET "{encrypted.column}" = changed.value
+        FROM unnest(CAST(:tables AS oid[]), CAST(:rows AS tid[]), CAST(:values AS bytea[]))
+            AS changed (of_table, of_row, value)
+        WHERE stored.ctid = ANY (CAST(:rows AS tid[]))
+            AND stored.tableoid = changed.of_table AND stored.ctid = changed.of_row
+    """  # noqa: S608
+    parameters = {
+        "tables": [location.tableoid for location in changed],
+        "rows": [location.ctid for location in changed],
+        "values": list(changed.values()),
+    }
+    return session.execute(text(statement), parameters).rowcount

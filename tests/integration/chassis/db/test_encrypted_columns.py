@@ -187,6 +187,33 @@ def assert_key_rotation(database, columns, cipher_for):
         )
 
 
+def test_a_batch_is_saved_by_one_statement_and_each_row_keeps_its_value(cases_database):
+    """Rows of two partitions have the same `ctid`."""
+    column = EncryptedColumn(sql.table("parted", sql.column("id"), sql.column("value")), "value", "id", "test")
+    create = """
+        CREATE TABLE parted (id integer PRIMARY KEY, value bytea) PARTITION BY RANGE (id);
+        CREATE TABLE parted_low PARTITION OF parted FOR VALUES FROM (0) TO (3);
+        CREATE TABLE parted_high PARTITION OF parted DEFAULT
+    """
+    plain = [f"value {number}".encode() for number in range(6)]
+    with cases_database.transaction() as session:
+        session.execute(text(create))
+        for number, value in enumerate(plain):
+            row = {"id": number, "value": cipher_for("test", COOKIE_KEY).encrypt(value)}
+            session.execute(sql.insert(column.table).values(row))
+    try:
+        read = []
+        assert reencrypt(cases_database, column, cipher_for("test", NEW_KEY, COOKIE_KEY), read.append) == (6, 0)
+        assert read == [6]
+        with cases_database.transaction() as session:
+            rows = session.execute(text("SELECT value, CAST(cmin AS text) AS command FROM parted ORDER BY id")).all()
+        assert [cipher_for("test", NEW_KEY).decrypt(bytes(row.value)) for row in rows] == plain
+        assert len({row.command for row in rows}) == 1
+    finally:
+        with cases_database.transaction() as session:
+            session.execute(text("DROP TABLE parted"))
+
+
 def test_a_mostly_empty_column_is_read_in_batches(cases_database):
     """A statement that searched millions of rows for the next value would time out."""
     sparse = EncryptedColumn(sql.table("sparse", sql.column("id"), sql.column("value")), "value", "id", "test")
