@@ -56,11 +56,7 @@ def verify(known: Link | None) -> None:
     whole log by an older copy.
     """
     with Progress("checking the access log") as progress:
-
-        def show_position(position: int) -> None:
-            progress.text = f"checking the access log: at entry {position:,}"
-
-        report = hash_chain.verify(identity_database(), cipher(hash_chain.PURPOSE), known, show_position)
+        report = hash_chain.verify(identity_database(), cipher(hash_chain.PURPOSE), known, progress.count)
     if report.problem is not None:
         click.echo(f"onehall: the access log is broken: {report.problem}", err=True)
         sys.exit(BROKEN)

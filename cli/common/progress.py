@@ -18,6 +18,7 @@ class Progress:
 
     def __init__(self, text: str) -> None:
         self.text = text
+        self._subject = text
         self._is_terminal = sys.stderr.isatty()
         self._has_written = False
         self._stop = threading.Event()
@@ -32,6 +33,11 @@ class Progress:
         self._thread.join()
         if self._has_written and self._is_terminal:
             click.echo("\r\x1b[K", err=True, nl=False)
+
+    def count(self, done: int, total: int | None = None) -> None:
+        self.text = f"{self._subject}: {done:,}"
+        if total is not None:
+            self.text += f" of {total:,}"
 
     def end_log(self, result: str) -> None:
         """Add the result to a log with lines of progress, which would otherwise read like that of an aborted run."""

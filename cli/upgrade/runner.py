@@ -51,23 +51,23 @@ def _find_request(database: Database, name: str) -> _Request | None:
 
 def _convert(conversion: Conversion, request: _Request) -> None:
     with Progress(conversion.name) as progress:
-        total = _describe_total(conversion, request)
+        total = _count_total(conversion, request)
         while batch := _commit_batch(conversion, request.cursor):
             request.cursor = batch.cursor
             request.converted += batch.converted
             request.unreadable += len(batch.unreadable)
-            progress.text = f"{conversion.name}: {request.converted:,}{total}"
+            progress.count(request.converted, total)
             for key in batch.unreadable:
                 click.echo(f"{conversion.name}: {key} cannot be read, and stays as it is", err=True)
 
 
-def _describe_total(conversion: Conversion, request: _Request) -> str:
+def _count_total(conversion: Conversion, request: _Request) -> int | None:
     with conversion.database.transaction() as session:
         set_timeouts(session, statement_seconds=_STATEMENT_SECONDS)
         remaining = conversion.count_remaining(session, request.cursor)
     if remaining is None:
-        return ""
-    return f" of {request.converted + remaining:,}"
+        return None
+    return request.converted + remaining
 
 
 def _commit_batch(conversion: Conversion, cursor: str) -> Batch | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass, fields
 from datetime import UTC, datetime
 from typing import Any
 
@@ -53,6 +53,7 @@ class DataAccess:
         )
 
 
+_FIELDS = fields(DataAccess)
 _ADDED_LATER = ("hall", "detail")
 """These fields are left out of an entry's hash while they are empty. The stored chain depends on that."""
 
@@ -68,11 +69,11 @@ class Entry:
 
     @property
     def canonical(self) -> dict[str, Any]:
-        payload = {
-            name: value
-            for name, value in asdict(self.data_access).items()
-            if value is not None or name not in _ADDED_LATER
-        }
+        payload = {}
+        for field in _FIELDS:
+            value = getattr(self.data_access, field.name)
+            if value is not None or field.name not in _ADDED_LATER:
+                payload[field.name] = value
         return payload | {"id": self.id, "at": self.at.astimezone(UTC).isoformat(timespec="microseconds")}
 
 

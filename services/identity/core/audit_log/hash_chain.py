@@ -26,6 +26,8 @@ log = logging.getLogger(__name__)
 
 PURPOSE = "access-log"
 BATCH = 1_000
+VERIFY_BATCH = 200
+"""The daily check runs in the service, whose other calls wait while it hashes a batch."""
 
 
 class ChainHeadInvalid(Exception):
@@ -156,7 +158,7 @@ def _walk(session: Session, cipher: Cipher, link: Link, known: Link | None) -> t
         return str(error), True, link
     if last > end.position:
         return f"entry {end.position + 1} was not added by OneHall: it comes after the last sealed entry", True, link
-    rows = store.load_chained(session, link.position, BATCH)
+    rows = store.load_chained(session, link.position, VERIFY_BATCH)
     # leave out entries that got their hash after we read the end. They belong to the next batch
     for stored, entry in ((stored, entry) for stored, entry in rows if stored.position <= end.position):
         following = link.followed_by(entry)

@@ -112,7 +112,7 @@ def save_links(session: Session, ids: Sequence[str], links: Sequence[Link]) -> N
 
 def load_chained(session: Session, after: int, limit: int) -> list[tuple[Link, Entry]]:
     rows = session.execute(_CHAINED_AFTER, {"after": after, "row_limit": limit})
-    return [(Link(row.position, bytes(row.hash or b"")), _entry_of(row)) for row in rows]
+    return [(Link(position, bytes(digest or b"")), _entry_of(entry)) for position, digest, *entry in rows]
 
 
 def load_head(session: Session) -> tuple[bytes | None, int]:
@@ -160,5 +160,7 @@ def _cut_of(row: Any) -> tuple[Cut, bytes]:
     return Cut(row.number, row.first, last, row.before, row.cut_at, bytes(row.digest)), bytes(row.sealed)
 
 
-def _entry_of(row: Any) -> Entry:
-    return Entry(row.id, row.at, DataAccess(**{field.name: getattr(row, field.name) for field in fields(DataAccess)}))
+def _entry_of(row: Sequence[Any]) -> Entry:
+    """`row` has the columns `_ENTRY`."""
+    entry_id, at, *data_access = row
+    return Entry(entry_id, at, DataAccess(*data_access))

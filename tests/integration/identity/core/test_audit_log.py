@@ -261,12 +261,21 @@ def test_an_intact_chain_verifies_also_against_its_known_end(chain):
 
 def test_many_batches_are_one_chain(driver, account, monkeypatch):
     monkeypatch.setattr(hash_chain, "BATCH", 3)
+    monkeypatch.setattr(hash_chain, "VERIFY_BATCH", 3)
     with driver.database.transaction() as session:
         for _ in range(8):
             commands.record_action(driver.tx(session), access_to(account))
         assert hash_chain.chain_new_entries(SingleTransaction(session), CIPHER) >= 8
         assert (verify(session).problem, verify(session).end.position) == (None, last_position(session))
         session.rollback()
+
+
+def test_a_check_reports_how_far_it_has_come(chain, monkeypatch):
+    monkeypatch.setattr(hash_chain, "VERIFY_BATCH", 1)
+    reported = []
+    hash_chain.verify(SingleTransaction(chain), CIPHER, on_progress=reported.append)
+    last = last_position(chain)
+    assert reported[-2:] == [last - 1, last]
 
 
 def test_concurrent_chaining_makes_one_chain(driver, account):
