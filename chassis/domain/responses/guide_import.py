@@ -136,6 +136,13 @@ class UploadedImport(TypedDict):
     differences: list[ServiceDifference]
 
 
+class RecentImport(TypedDict):
+    id: str
+    status: Status
+    files: list[str]
+    created_at: str
+
+
 def name_department(item: Mapping[str, Any]) -> str:
     """The code of a new department has no translation yet, so the list's own name for it is shown."""
     return str(item.get("department_name", {}).get("zh-Hans", item["department"]))

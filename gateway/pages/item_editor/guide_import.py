@@ -37,7 +37,7 @@ _SUPPLIED: Final = ("department", "region", "promised_days", "statutory_days", "
 @router.get("")
 async def show_import_form(page: ThisPage) -> Response:
     _require_operator(page)
-    return _render_form(page, FormData())
+    return await _render_form(page, FormData())
 
 
 @router.post("")
@@ -48,12 +48,12 @@ async def upload_list(page: ThisPage) -> Response:
         files = await _receive(posted)
         page.require_same_opener(posted.fields)
         if not files:
-            return _render_form(page, posted.fields, page.translate("document.nothing-chosen"))
+            return await _render_form(page, posted.fields, page.translate("document.nothing-chosen"))
         content = await list_upload.pack(files.values())
     except FileRefused as error:
         await posted.read_rest()
         reason = "guide-import.unreadable" if error.reason == "broken" else "guide-import.too-large"
-        return _render_form(page, posted.fields, page.translate(reason))
+        return await _render_form(page, posted.fields, page.translate(reason))
     options = UploadOptions(
         files=list(files),
         language=page.translate.language,
@@ -65,7 +65,9 @@ async def upload_list(page: ThisPage) -> Response:
         upload = await page.call(cases.begin_guide_import, options, content, text_in(posted.fields, "list"))
     except InvalidInput as error:
         fault = error.faults[0]
-        return _render_form(page, posted.fields, describe_error(fault, page.translate), fault["pointer"].strip("/"))
+        return await _render_form(
+            page, posted.fields, describe_error(fault, page.translate), fault["pointer"].strip("/")
+        )
     return RedirectResponse(f"{HERE}/{upload}", 303)
 
 
@@ -136,9 +138,15 @@ async def _receive(posted: FileForm) -> dict[str, bytes]:
     return files
 
 
-def _render_form(page: Page, typed: FormData, fault: str = "", field: str = "files") -> Response:
+async def _render_form(page: Page, typed: FormData, fault: str = "", field: str = "files") -> Response:
     return page.render(
-        "item_editor/import_form.html", 422 if fault else 200, supplied=_SUPPLIED, typed=typed, fault=fault, field=field
+        "item_editor/import_form.html",
+        422 if fault else 200,
+        supplied=_SUPPLIED,
+        typed=typed,
+        fault=fault,
+        field=field,
+        recent=await page.call(cases.list_guide_imports),
     )
 
 

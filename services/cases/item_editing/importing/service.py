@@ -16,8 +16,9 @@ from pathlib import Path
 from typing import Final
 
 from chassis.db.database import Session
-from chassis.domain.responses.guide_import import Status, UploadedImport, UploadOptions, UploadReport
+from chassis.domain.responses.guide_import import RecentImport, Status, UploadedImport, UploadOptions, UploadReport
 from chassis.runtime.rpc import rpc
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.core.base import CasesBase
@@ -27,6 +28,7 @@ from services.cases.rules.validation import field_error
 
 _ROOT: Final = Path(__file__).parents[4]
 _MAX_LIMIT: Final = 500
+_RECENT: Final = 10
 _CHANGEABLE: Final = ("refused", "checked", "outdated")
 
 
@@ -44,6 +46,17 @@ class ImportingEntrypoints(CasesBase):
             store.insert(session, upload, author, options, base64.b64decode(content))
         _start_process(upload, self.database.url)
         return upload
+
+    @rpc
+    def list_guide_imports(self) -> list[RecentImport]:
+        """Return the newest imports of all operators, because one that runs keeps the others from starting."""
+        _require_operator(self.actor)
+        with self.database.transaction() as session:
+            rows = store.list_recent(session, _RECENT)
+        return [
+            RecentImport(id=row.id, status=row.status, files=row.files, created_at=time_view(row.created_at))
+            for row in rows
+        ]
 
     @rpc
     def get_guide_import(self, upload: str, offset: int, limit: int) -> UploadedImport:

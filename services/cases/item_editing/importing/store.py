@@ -17,7 +17,12 @@ _STATUS = (
 )
 _LOCK = text("SELECT pg_advisory_xact_lock(hashtext('guide_imports'))")
 _IS_BUSY = text(f"SELECT EXISTS (SELECT FROM guide_imports WHERE {_STATUS} IN ('checking', 'saving'))")  # noqa: S608
-_DELETE_OLD = text("DELETE FROM guide_imports WHERE created_at < now() - interval '7 days'")
+_IS_OLD = "created_at < now() - interval '7 days'"
+_DELETE_OLD = text(f"DELETE FROM guide_imports WHERE {_IS_OLD}")  # noqa: S608
+_LIST_RECENT = text(
+    f"SELECT CAST(id AS text) AS id, {_STATUS} AS status, options -> 'files' AS files, created_at"  # noqa: S608
+    f" FROM guide_imports WHERE NOT {_IS_OLD} ORDER BY created_at DESC, id LIMIT :limit"
+)
 _INSERT = text(
     "INSERT INTO guide_imports (id, created_by, options, content, status)"
     " VALUES (CAST(:id AS uuid), :author, CAST(:options AS jsonb), :content, 'checking')"
@@ -57,6 +62,10 @@ def insert(session: Session, upload: str, author: str, options: ImportOptions, c
 def load(session: Session, upload: str, offset: int, limit: int) -> Row[Any] | None:
     values = {"id": upload, "first": offset + 1, "last": offset + limit}
     return session.execute(_LOAD, values).one_or_none()
+
+
+def list_recent(session: Session, limit: int) -> Sequence[Row[Any]]:
+    return session.execute(_LIST_RECENT, {"limit": limit}).all()
 
 
 def load_job(session: Session, upload: str) -> Row[Any]:

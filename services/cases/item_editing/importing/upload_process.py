@@ -22,6 +22,7 @@ from chassis.domain.responses.guide_import import Status, UploadOptions, UploadR
 from chassis.formats.spreadsheets.table_reader import Table
 from chassis.formats.spreadsheets.transfer import load_table
 from chassis.util import clock
+from chassis.util.startup_tuning import tune_for_command
 from onehall.contracts.errors import ServiceUnavailable
 from services.cases.catalogue import cache
 from services.cases.catalogue.data_import.columns import read_mapping
@@ -111,4 +112,5 @@ def _unpack_sheet(name: str, rows: list[Any]) -> Table:
 
 
 if __name__ == "__main__":
+    tune_for_command()
     UploadProcess(sys.argv[1], settings.database_url("cases")).run()

@@ -77,6 +77,19 @@ def test_one_import_runs_at_a_time_and_a_dead_one_is_checked_again(uploads, case
     assert (remark["level"], "department" in remark["text"]) == ("error", True)
 
 
+def test_an_import_that_was_left_is_found_again(uploads, monkeypatch):
+    checked = uploads.begin()
+    with monkeypatch.context() as patch:
+        patch.setattr(service, "_start_process", lambda *_: None)
+        running = uploads.begin()
+    pages = staff_client(uploads.replica, None, ("operator",))
+    page = pages.get("/operator/imports", headers=HEADERS | {"Accept-Language": "en"}).text
+    UploadProcess(running, uploads.replica.database.url).run()
+    assert page.index(running) < page.index("Checking the list") < page.index(checked) < page.index("not imported yet")
+    with pytest.raises(NotPermitted):
+        uploads.replica.call("list_guide_imports", actor=replace(OPERATOR, roles=("officer", "supervisor")))
+
+
 def test_a_preview_is_data_about_rows_words_and_versions(uploads):
     def begin(days, language):
         rows = "事项名称,区划,事项类型,承诺办结时限,备考\n"

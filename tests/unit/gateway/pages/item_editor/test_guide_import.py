@@ -69,6 +69,6 @@ def test_the_difference_of_a_guide_that_is_not_open_names_its_situations() -> No
 
 
 def test_the_unit_of_time_limits_is_chosen_and_not_typed() -> None:
-    _, client = signed_in({}, roles=["operator"])
+    _, client = signed_in({"cases.list_guide_imports": []}, roles=["operator"])
     page = client.get("/operator/imports", headers=EN).text
     assert '<option value="working">Working days</option><option value="calendar">Calendar days</option>' in page
