@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import sys
+
 import uvicorn
 
 from chassis.config.settings import load
@@ -18,9 +20,14 @@ KEEP_ALIVE_SECONDS = 3_900
 """The keep-alive timeout for idle connections. This is longer than proxies keep one (nginx a minute, Envoy an hour), so
 the proxy always closes it first. If the gateway did, a request could be in flight and would be lost."""
 
+_SWITCH_SECONDS = 0.0002
+"""The event loop gives up the GIL at each system call, and waits this long for a thread that computes. With Python's
+five milliseconds, a thread that reads a spreadsheet makes every page many times slower."""
+
 
 def main() -> None:
     logs.configure("gateway")
+    sys.setswitchinterval(_SWITCH_SECONDS)
     settings = load(GatewaySettings)
     rpc = Rpc(
         Broker(settings.amqp_uri.get_secret_value()),

@@ -8,7 +8,8 @@ from chassis.domain.responses.offers import Field, Names
 from onehall.contracts.identity_verification import Route
 
 MAX_CASES: Final = 50_000
-BATCH_SIZE: Final = 500
+BATCH_SIZE: Final = 100
+"""Other requests wait while `cases` encodes a batch, and while the gateway decodes it."""
 PERSON_MISSING: Final = "person-missing"
 """Stands among unconfirmed warnings if a service concerns somebody else, and the approval names nobody."""
 

@@ -131,9 +131,16 @@ async def _exchange(process: asyncio.subprocess.Process, begun: Sequence[Line], 
 
 
 async def _send(stdin: asyncio.StreamWriter, line: Line) -> None:
-    sent = line if isinstance(line, Mapping) else [[_sent(cell) for cell in row] for row in line]
-    stdin.write(json.dumps(sent).encode() + b"\n")
+    stdin.write(await asyncio.to_thread(_encode, line))
     await stdin.drain()
+
+
+def _encode(line: Line) -> bytes:
+    if isinstance(line, Mapping):
+        return f"{json.dumps(line)}\n".encode()
+    # row by row, because `json.dumps` holds the GIL until it returns
+    rows = [json.dumps([_sent(cell) for cell in row]) for row in line]
+    return f"[{','.join(rows)}]\n".encode()
 
 
 def _sent(cell: Cell) -> Any:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import AsyncIterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -42,7 +43,7 @@ async def stream(
     async def parts() -> AsyncIterator[list[Row]]:
         async for rows in cases_csv.read_pages(rpc, actor, filters, begin, end):
             await names.add(rows)
-            yield [cells(row, names, zone) for row in rows]
+            yield await asyncio.to_thread(list, (cells(row, names, zone) for row in rows))
 
     headings = [translate(f"case-column.{name}") for name in COLUMNS]
     yield await long_workbook(headings, parts(), translate("sheet-name.cases"))

@@ -46,6 +46,29 @@ class Table:
         return self._table.to_sheet(self._name)
 
 
+class ListWorkbook:
+    def __init__(self, translate: Catalogue) -> None:
+        self._granted = Table(translate.word("offer-state", "granted"), translate)
+        self._others = Table(translate("list-offer.not-granted"), translate)
+        self._to_check = Table(translate("granted-column.unconfirmed"), translate)
+
+    def add(self, rows: Sequence[ExportedRow]) -> None:
+        for row in rows:
+            if row["unconfirmed"]:
+                self._to_check.add(row, [*row["granted"], *row["answers"]])
+            elif row["state"] == "granted":
+                self._granted.add(row, [*row["granted"], *row["answers"]])
+            else:
+                self._others.add(row, row["listed"])
+
+    def to_sheets(self) -> list[workbooks.Sheet]:
+        sheets = [self._granted.to_sheet(), self._others.to_sheet()]
+        unconfirmed = self._to_check.to_sheet()
+        if unconfirmed.rows:
+            sheets.append(unconfirmed)
+        return sheets
+
+
 async def send_workbook(page: Page, *sheets: workbooks.Sheet) -> Response:
     name = dated_attachment("offers", page.state.zone, "xlsx")
     headers = {"Cache-Control": "no-store", "Content-Disposition": name}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from typing import Annotated, Final
 
 from fastapi import Path, Query
@@ -10,7 +11,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.responses.offers import Ticks
 from gateway.http.lazy_routes import Router
 from gateway.pages.department.item_opening import PageNumber
-from gateway.pages.offers.export import Table, send_workbook
+from gateway.pages.offers.export import ListWorkbook, send_workbook
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
@@ -82,23 +83,12 @@ async def cancel_offer(page: ThisPage, offer_list: str, line: Line) -> Response:
 
 @router.get("/{offer_list:code}/export.xlsx", dependencies=[MayBeSaved])
 async def export_offer_list(page: ThisPage, offer_list: str) -> Response:
-    granted = Table(page.translate.word("offer-state", "granted"), page.translate)
-    others = Table(page.translate("list-offer.not-granted"), page.translate)
-    to_check = Table(page.translate("granted-column.unconfirmed"), page.translate)
+    book = ListWorkbook(page.translate)
     line = 0
     while rows := await page.call(cases.get_offer_export, offer_list, line):
-        for row in rows:
-            if row["unconfirmed"]:
-                to_check.add(row, [*row["granted"], *row["answers"]])
-            elif row["state"] == "granted":
-                granted.add(row, [*row["granted"], *row["answers"]])
-            else:
-                others.add(row, row["listed"])
+        await asyncio.to_thread(book.add, rows)
         line = rows[-1]["line"] + 1
-    sheets = [granted.to_sheet(), others.to_sheet()]
-    unconfirmed = to_check.to_sheet()
-    if unconfirmed.rows:
-        sheets.append(unconfirmed)
+    sheets = await asyncio.to_thread(book.to_sheets)
     return await send_workbook(page, *sheets)
 
 

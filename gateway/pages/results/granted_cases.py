@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Annotated
@@ -45,10 +46,12 @@ async def export_granted_cases(
     book = GrantedWorkbook(translate)
     numbers = found["numbers"]
     for start in range(0, len(numbers), BATCH_SIZE):
-        book.add(await page.call(cases.list_granted_rows, numbers[start : start + BATCH_SIZE], since, until))
+        batch = await page.call(cases.list_granted_rows, numbers[start : start + BATCH_SIZE], since, until)
+        await asyncio.to_thread(book.add, batch)
+    sheets = await asyncio.to_thread(book.to_sheets)
     name = build_file_name(translate.pick(found["item_name"]), f"{since}_{until}", extension="xlsx")
     headers = {"Cache-Control": "no-store", "Content-Disposition": attachment(name)}
-    return Response(await workbooks.workbook(*book.to_sheets()), media_type=workbooks.MEDIA_TYPE, headers=headers)
+    return Response(await workbooks.workbook(*sheets), media_type=workbooks.MEDIA_TYPE, headers=headers)
 
 
 async def _show(page: Page, status: int, errors: Mapping[str, str]) -> Response:

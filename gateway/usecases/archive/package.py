@@ -58,7 +58,7 @@ class Packer:
             _add_copy(record, path, form["document"], made[path])
         for notice in export.get("notices", ()):
             path = f"notices/{notice['sequence']}.pdf"
-            data = notices.describe_copy(notice, self.translate, self.base_url)
+            data = await asyncio.to_thread(notices.describe_copy, notice, self.translate, self.base_url)
             made[path] = await _render(data, templates.RESULT)
             _add_copy(record, path, data["number"], made[path], data["title"])
         pdfs = await asyncio.to_thread(self.describe_pdfs, export, self.translate, self.zone)
@@ -133,7 +133,8 @@ class Packer:
         photo = await self._load_photo(record, printed["photo"]) if printed["photo"] else None
         if printed["photo"] and not photo:
             record["gaps"].append({"kind": "copy-without-photo", "about": result["number"]})
-        data = template_data(printed, self.translate, self.base_url, photo)
+        # in a thread, because the QR code takes longer than a page
+        data = await asyncio.to_thread(template_data, printed, self.translate, self.base_url, photo)
         mark = self.translate("archive.copy-mark", status=self.translate.word("result-status", result["status"]))
         data["lines"].insert(0, mark)
         data["footer"] = mark

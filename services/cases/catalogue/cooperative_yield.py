@@ -6,7 +6,7 @@ import time
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-_SLICE_SECONDS: Final = 0.002
+_SLICE_SECONDS: Final = 0.0005
 """A filing waits for a slice after each of its round trips, so slices are short."""
 
 

@@ -13,6 +13,7 @@ from sqlalchemy import Row, TextClause, text
 
 from chassis.db.database import Database, Session
 from chassis.domain.responses.offers import BATCH_SIZE, MatchedRow
+from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.core.encryption import Ciphers
 from services.cases.core.offers.domain import UNPROVED, Entitlement, Offer
 from services.cases.core.transaction import Transaction
@@ -185,7 +186,7 @@ def insert(
 ) -> list[int]:
     """Both mappings are by line. Return the lines that were new."""
     rows = []
-    for line, entitlement in entitlements.items():
+    for line, entitlement in sliced(entitlements.items()):
         offer_id = str(uuid.uuid4())
         plaintext = json.dumps(asdict(entitlement), ensure_ascii=False).encode()
         row: dict[str, Any] = {"id": offer_id, "line": line, "key_hash": tx.ciphers.answers.hash(entitlement.key)}
@@ -255,7 +256,7 @@ def _hash_all(tx: Transaction, keys: Iterable[str]) -> list[str]:
 
 def _read(tx: Transaction, statement: TextClause, **values: Any) -> list[Offer]:
     offers = []
-    for *columns, content in tx.session.execute(statement, values):
+    for *columns, content in sliced(tx.session.execute(statement, values)):
         columns.append(_decrypt(tx.ciphers, columns[0], content))
         offers.append(Offer(*columns))
     return offers

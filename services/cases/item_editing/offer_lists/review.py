@@ -28,6 +28,8 @@ from services.cases.rules.case_number import filing_day
 from services.cases.rules.company import Company
 
 _WITHOUT_LIST: Final = "without-list"
+_HOLDERS_AT_ONCE: Final = 100
+"""Other calls wait while their numbers are hashed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,8 +116,8 @@ def _load_unused(tx: Transaction, offer_list: OfferList) -> list[Offer]:
 
 def _load_holdings(tx: Transaction, offer_list: OfferList, offers: Sequence[Offer]) -> list[tuple[Offer, Holdings]]:
     found: list[Holdings] = []
-    for start in range(0, len(offers), BATCH_SIZE):
-        holders = [_make_holder(offer) for offer in offers[start : start + BATCH_SIZE]]
+    for start in range(0, len(offers), _HOLDERS_AT_ONCE):
+        holders = [_make_holder(offer) for offer in offers[start : start + _HOLDERS_AT_ONCE]]
         found += load_holdings(tx, offer_list.item, holders)
     return list(zip(offers, found, strict=True))
 

@@ -70,7 +70,7 @@ def list_granted_rows(tx: Transaction, numbers: list[str], first_day: str, last_
     loaded = cases.load_many_to_show(tx, numbers)
     grants = store.load_grants(tx, list(loaded))
     readable = {}
-    for number, found in loaded.items():
+    for number, found in sliced(loaded.items()):
         if any(is_of_office(tx.actor, found.case, grant) for grant in grants.get(number, ())):
             readable[number] = found.case
     from_offers = store.select_from_offers(tx, list(readable))
