@@ -22,7 +22,14 @@ from bench import large_database
 from bench.commands import report_commands
 from bench.parts.demo_platform import report_cost, report_figures, report_hall, report_platform, report_records
 from bench.parts.rules import report_rules
-from bench.parts.scalability import report_guides, report_history, report_ratings, report_scale, report_upgrade
+from bench.parts.scalability import (
+    report_guides,
+    report_history,
+    report_long_work,
+    report_ratings,
+    report_scale,
+    report_upgrade,
+)
 from bench.parts.sizing import report_size
 from bench.released.compare import ROUNDS, report_released
 from bench.released.measurements import MEASURES
@@ -87,6 +94,7 @@ PARTS: dict[str, Callable[[Table, Path], None]] = {
     "upgrade": report_upgrade,
     "history": report_history,
     "guides": report_guides,
+    "long-work": report_long_work,
     "ratings": report_ratings,
     "hall": report_hall,
     "records": report_records,

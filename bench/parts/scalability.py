@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
-from bench import large_database, long_history, many_guides, rating_statistics, upgrade_time
-from bench.support.platforms import PORT, start_servers
+from bench import large_database, long_history, long_work, many_guides, rating_statistics, upgrade_time
+from bench.support.platforms import PORT, start_all, start_servers
 from bench.support.results_table import Result, Table
 from tests.support.servers.platforms import fresh
 
@@ -23,6 +23,12 @@ def report_history(table: Table, state: Path) -> None:
 def report_guides(table: Table, state: Path, guides: Path | None = None) -> None:
     with fresh(state / "bench", PORT) as demo, fresh(state / "bench-guides", PORT + 100) as city:
         table.fill("service guides", 1800, lambda: many_guides.measure(demo, city, guides))
+
+
+def report_long_work(table: Table, state: Path) -> None:
+    with fresh(state / "bench", PORT) as platform:
+        table.fill("platform", 600, lambda: start_all(platform))
+        table.fill("long work", 900, lambda: long_work.measure(platform))
 
 
 def report_ratings(table: Table, state: Path) -> None:

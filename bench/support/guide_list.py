@@ -22,8 +22,8 @@ _VARIANTS = ("许可证核发", "变更登记", "注销", "延续", "补办", "�
 _MATERIALS = ("申请表", "情况说明", "批准文件", "验收报告", "承诺书", "平面图", "人员名册", "管理制度", "合同复印件")
 
 
-def generate() -> bytes:
-    rows = [row for guide in islice(_guides(random.Random(1)), GUIDES) for row in guide]
+def generate(count: int = GUIDES) -> bytes:
+    rows = [row for guide in islice(_guides(random.Random(1)), count) for row in guide]
     return as_csv(rows, tuple(rows[0]))
 
 
