@@ -13,8 +13,9 @@
 #show heading.where(level: 2): set text(size: 10.5pt)
 // An empty box lets a long word break. `long_words.typ` measures each cell, which is too slow for thousands of rows.
 #show regex("[!-~]{40,}"): word => word.text.clusters().join(box())
+#let long-label = regex("[!-~]{22,}")
 #let row-label(label) = {
-  show regex("[!-~]{22,}"): word => word.text.clusters().join(box())
+  show long-label: word => word.text.clusters().join(box())
   text(fill: quiet, label)
 }
 
