@@ -27,6 +27,7 @@ from cli.common.identity_context import (
     notice_keys,
     vault,
 )
+from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database, database_of, identity_database
 from services.cases import encrypted_columns as cases_columns
 from services.cases.catalogue.cache import load
@@ -69,9 +70,11 @@ def reseal() -> None:
     database = identity_database()
     with explaining_key_errors():
         lost = _reencrypt_columns(database, "cookie", ENCRYPTED_COLUMNS, cipher, outcome)
-        codes = rotate_codes(database, notice_keys())
+        with Progress("encrypting the codes of invitations and notices"):
+            codes = rotate_codes(database, notice_keys())
         click.echo(f"{codes} codes of invitations and notices were encrypted again")
-        count, undecryptable = persons.reencrypt(database, vault())
+        with Progress("encrypting ID numbers, phone numbers and email addresses"):
+            count, undecryptable = persons.reencrypt(database, vault())
     click.echo(f"{count} ID numbers, phone numbers and email addresses were encrypted again")
     outcome.changed += codes + count
     if undecryptable:
@@ -168,14 +171,17 @@ def _rehash_answers(ciphers: Ciphers) -> None:
     database = cases_database()
     with database.transaction() as session:
         catalogue = load(session)
-    count = backfill_hashes(database, catalogue, ciphers, [ciphers.answers.id])
-    click.echo(f"the answers of {count} cases can be found with the current key")
-    count = backfill_holders(database, catalogue, ciphers, [ciphers.answers.id])
-    click.echo(f"the holders of {count} cases can be found with the current key")
-    count = rehash(database, catalogue, ciphers)
-    click.echo(f"the numbers of {count} results can be found with the current key")
-    click.echo(f"{offers.rehash(database, ciphers)} offers can be found with the current key")
-    click.echo(f"{note_index.rehash(database, ciphers)} notes can be found with the current key")
+    steps: dict[str, Callable[[], int]] = {
+        "the answers of {} cases": partial(backfill_hashes, database, catalogue, ciphers, [ciphers.answers.id]),
+        "the holders of {} cases": partial(backfill_holders, database, catalogue, ciphers, [ciphers.answers.id]),
+        "the numbers of {} results": partial(rehash, database, catalogue, ciphers),
+        "{} offers": partial(offers.rehash, database, ciphers),
+        "{} notes": partial(note_index.rehash, database, ciphers),
+    }
+    for subject, step in steps.items():
+        with Progress(f"indexing {subject.format('all')}"):
+            count = step()
+        click.echo(f"{subject.format(count)} can be found with the current key")
 
 
 OF_CASES: dict[KeyKind, tuple[EncryptedColumn, ...]] = {
@@ -214,7 +220,8 @@ def _reencrypt_columns(
     be decrypted, unless those values are soon deleted anyway."""
     lost = []
     for column in columns:
-        count, undecryptable = key_rotation.reencrypt(database, column, cipher_for(column.purpose))
+        with Progress(column.name) as progress:
+            count, undecryptable = key_rotation.reencrypt(database, column, cipher_for(column.purpose), progress.count)
         click.echo(f"{count} of {column.name} were encrypted again")
         outcome.changed += count
         if undecryptable and column.is_long_lived:

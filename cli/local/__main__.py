@@ -23,6 +23,7 @@ from chassis.crypto.key_ids import describe
 from chassis.util.state_folder import state_folder
 from cli.commands.backups.after_restore import SKIP_OPTION, describe_checklist, describe_undo_checklist
 from cli.common.i18n import translate
+from cli.common.progress import Progress
 from cli.common.suggestions import find_meant
 from cli.common.tables import (
     wants_table,
@@ -330,7 +331,8 @@ def backup(platform: Platform, directory: Path, keys: Path, allow_missing_files:
 
     The copy shows the platform at one moment. It is checked when it is complete.
     """
-    made = back_up(platform, directory, keys, allows_missing_files=allow_missing_files)
+    with Progress(translate("making the backup")):
+        made = back_up(platform, directory, keys, allows_missing_files=allow_missing_files)
     saved = translate("{folder} has everything that was saved until {moment}, and can be read back.")
     print_line(saved.format(folder=directory, moment=made.moment))
     if made.lost_files:
@@ -369,9 +371,11 @@ def restore(
     if sum(map(bool, (directory, undo, delete_previous))) != 1 or (drill and not directory):
         raise Failure("give one of these: the folder of a backup, --undo NAME, or --delete-previous")
     if directory and drill:
-        run_drill(platform, directory, keys)
+        with Progress(translate("trying the backup")):
+            run_drill(platform, directory, keys)
     elif directory:
-        moment, aside = restore_backup(platform, directory, keys, skip=skip, allows_damage=allow_damaged)
+        with Progress(translate("restoring the backup")):
+            moment, aside = restore_backup(platform, directory, keys, skip=skip, allows_damage=allow_damaged)
         print_line(describe_checklist(moment))
         _print_previous_data(aside)
         print_line("`onehall up` starts the platform.")
