@@ -65,8 +65,8 @@ def _compare(bystander: Bystander, name: str, work: Callable[[int], None], size:
     small = bystander.observe(partial(work, size // _GROWTH))
     large = bystander.observe(partial(work, size))
     yield Result(f"{name}, in home pages", f"{large.units:,.0f}")
-    label = f"  over a tenth of it ({large.work:.1f}/{small.work:.1f} s)"
-    yield Result.at_most(label, large.work / small.work, _GROWTH, "{:.1f}")
+    label = f"  CPU over that of a tenth of it ({large.cpu:.1f}/{small.cpu:.1f} s)"
+    yield Result.at_most(label, large.cpu / small.cpu, _GROWTH, "{:.1f}")
     label = f"  the home page beside it over without ({large.busy_page * 1000:.1f}/{large.idle_page * 1000:.1f} ms)"
     yield Result.at_most(label, large.slowdown, MAX_SLOWDOWN, "{:.1f}")
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from bench.citizen_pages import read, sign_in
+from bench.filing_cost import cpu_by_process
 from bench.support.http_load import Connection, Request
 from cli.local.platform import Platform
 
@@ -20,9 +21,10 @@ _IDLE_SECONDS: Final = 2
 
 @dataclass(frozen=True, slots=True)
 class Observed:
-    """The seconds of the work, and the mean seconds of the home page beside it and without it."""
+    """Seconds: of the work, of the platform's CPU meanwhile, and of a mean home page beside it and without it."""
 
     work: float
+    cpu: float
     busy_page: float
     idle_page: float
 
@@ -37,6 +39,7 @@ class Observed:
 
 class Bystander:
     def __init__(self, platform: Platform) -> None:
+        self._platform = platform
         cookies = sign_in(platform.environment["ONEHALL_BASE_URL"], "citizen2")
         self._request = Request("/", headers=("Accept: text/html", f"Cookie: {cookies}"))
         self._port = int(platform.environment["ONEHALL_PORT"])
@@ -44,10 +47,15 @@ class Bystander:
 
     def observe(self, work: Callable[[], object]) -> Observed:
         before = self._read_idle()
+        used = self._sum_cpu()
         begun = time.perf_counter()
         busy = asyncio.run(self._read_beside(work))
         seconds = time.perf_counter() - begun
-        return Observed(seconds, statistics.mean(busy), statistics.mean(before + self._read_idle()))
+        cpu = self._sum_cpu() - used
+        return Observed(seconds, cpu, statistics.mean(busy), statistics.mean(before + self._read_idle()))
+
+    def _sum_cpu(self) -> float:
+        return sum(cpu_by_process(self._platform).values())
 
     def _read_idle(self) -> list[float]:
         return asyncio.run(self._read_beside(lambda: time.sleep(_IDLE_SECONDS)))
