@@ -15,8 +15,6 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, Final
 
-import typst
-
 from gateway.printing import templates
 from gateway.printing.fonts import FONTS, wait_for_fonts
 from onehall.contracts import typed
@@ -69,6 +67,8 @@ def render_with_page_images(data: dict[str, Any], template: Path) -> tuple[bytes
 def _render(data: dict[str, Any], template: Path) -> tuple[bytes, str]:
     """Return the PDF, and the JSON text from which it was made. In this text, numbers replace the characters that no
     font has."""
+    import typst
+
     text = json.dumps(_visible(data), ensure_ascii=False)
     for _ in range(_MAX_ATTEMPTS):
         try:
@@ -110,6 +110,8 @@ def _rare(text: str) -> list[str]:
 
 @lru_cache(maxsize=5_000)
 def _is_printed(character: str) -> bool:
+    import typst
+
     with _LOCKS[templates.ONE_CHARACTER]:
         try:
             _compiler(str(templates.ONE_CHARACTER)).compile(
@@ -130,11 +132,16 @@ def _compile(text: str, template: Path) -> bytes:
 
 @cache
 def _compiler(template: str) -> Any:
+    # imported where it is used, because the gateway needs no compiler until somebody asks for a PDF
+    import typst
+
     return typst.Compiler(template, root=str(templates.FOLDER), font_paths=_fonts())
 
 
 @cache
 def _fonts() -> Any:
+    import typst
+
     wait_for_fonts()
     if not FONTS.is_dir():
         raise RenderingFailed("the fonts are missing: run `python -m gateway.printing.fonts.build`")

@@ -14,6 +14,10 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import Final, NotRequired, TypedDict
 
+PUSH_TTL_SECONDS = 3 * 24 * 3600
+"""How long a push service keeps a notice for a device that is switched off. After that time, the notice is lost, and
+the person still finds the message in the inbox and in mails."""
+
 
 class Form(Enum):
     """How much of a message's text a channel can show."""

@@ -23,12 +23,12 @@ _WORKER = _NAMEKO | _DOCUMENTS | {"fastapi"}
 _SERVICE = _DOCUMENTS | {"fastapi", "gateway", "OpenSSL", "pika"}
 
 PROCESSES = {
-    "gateway": ("gateway.server.main", _NAMEKO | {"services", "sqlalchemy", "pypdfium2"}),
+    "gateway": ("gateway.server.main", _NAMEKO | {"services", "sqlalchemy", "pypdfium2", "typst"}),
     "gateway.official_seals": ("gateway.official_seals.main", _WORKER | {"services", "sqlalchemy", "gateway.printing"}),
     "chassis.relay": ("chassis.relay.main", _WORKER | {"services", "sqlalchemy", "cryptography"}),
     "chassis.webhooks": ("chassis.webhooks.main", _WORKER | {"services", "sqlalchemy"}),
     "services.identity.notices": ("services.identity.notices.main", _WORKER | {"authlib", "joserfc"}),
-    "services.notify.sender": ("services.notify.sender.main", _WORKER),
+    "services.notify.sender": ("services.notify.sender.main", _WORKER | {"jwt", "webpush"}),
     "services.cases.registries": (
         "services.cases.documents.registries.main",
         _WORKER | {"holidays", "services.cases.documents.results"},
@@ -37,7 +37,7 @@ PROCESSES = {
 """By the module that a process runs: what it imports at its start, and what that must not load."""
 SERVICES = {
     "identity": _SERVICE,
-    "cases": _SERVICE | {"httpx2"},
+    "cases": _SERVICE | {"httpx2", "joserfc"},
     "notify": _SERVICE,
     "rating": _SERVICE | {"httpx2"},
 }

@@ -24,8 +24,7 @@ from chassis.webhooks.settings import OutboundSettings
 from chassis.webhooks.ssrf_guard import Networks, Resolver, UrlRefused
 from services.notify.channels.base import Deferred, Interrupted, Message, NobodyThere, NotSent, Refused, Unanswered
 from services.notify.channels.http_errors import is_turned_away
-from services.notify.channels.web_push_request import TTL_SECONDS, Signer, public_key_of
-from services.notify.domain import PUSH
+from services.notify.domain import PUSH, PUSH_TTL_SECONDS
 from services.notify.gateway_api_client import ApiUnavailable
 
 log = logging.getLogger(__name__)
@@ -63,6 +62,9 @@ class PushSettings(OutboundSettings):
     def require_push_keys(self) -> Self:
         if not self.has_push:
             return self
+        # imported only with keys, because a platform without Web Push needs none of its libraries
+        from services.notify.channels.web_push_request import public_key_of
+
         try:
             is_pair = public_key_of(self.push_private_key.get_secret_value()) == self.push_public_key.rstrip("=")
         except ValueError:
@@ -93,6 +95,8 @@ class Push:
     sends_notifications = True
 
     def __init__(self, settings: PushSettings, remove: Callable[[Sequence[str]], None]) -> None:
+        from services.notify.channels.web_push_request import Signer
+
         self._signer = Signer(settings.push_private_key.get_secret_value(), settings.push_contact)
         self._resolver = Resolver()
         self._sender = Sender(
@@ -172,7 +176,7 @@ def _is_gone(result: NotSent | None) -> bool:
 def _verdict(results: Collection[NotSent], created_at: datetime) -> NotSent:
     """Return the one error that stands for the errors of all browsers of a person. An error after which we try again
     counts more than a final one. If the push services asked for pauses, the shortest one counts."""
-    until = created_at + timedelta(seconds=TTL_SECONDS) - clock.now()
+    until = created_at + timedelta(seconds=PUSH_TTL_SECONDS) - clock.now()
     for kind in (Unanswered, Deferred, Interrupted, Refused):
         found = [result for result in results if isinstance(result, kind) and not _is_gone(result)]
         if not found:

@@ -20,11 +20,8 @@ from webpush.vapid import VAPID
 from chassis.util import clock
 from chassis.webhooks import ssrf_guard
 from chassis.webhooks.ssrf_guard import Endpoint
+from services.notify.domain import PUSH_TTL_SECONDS
 from services.notify.rendering import Text
-
-TTL_SECONDS = 3 * 24 * 3600
-"""How long a push service keeps a notice for a device that is switched off. After that time, the notice is lost, and
-the person still finds the message in the inbox and in mails."""
 
 MAX_BYTES = 3_993
 """How many bytes a notice can have at most. This is what is left of the record of 4,096 bytes after its header, its
@@ -53,7 +50,7 @@ class Signer:
         public = key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
         self._secret = private
         self._contact = contact
-        self._push = WebPush(private, public, subscriber=contact, ttl=TTL_SECONDS, expiration=_TOKEN_SECONDS)
+        self._push = WebPush(private, public, subscriber=contact, ttl=PUSH_TTL_SECONDS, expiration=_TOKEN_SECONDS)
         self._push.vapid = _Vapid(private, public)
 
     def request(self, subscription: Mapping[str, Any], text: Text, expires_in: int | None = None) -> Request:

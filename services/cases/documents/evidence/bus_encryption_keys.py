@@ -6,14 +6,14 @@ Sources encrypt their answers for `cases` alone, so queues and dead letters show
 from __future__ import annotations
 
 import json
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from cryptography.hazmat.primitives.asymmetric import ec
-from joserfc import jwe
-from joserfc.errors import JoseError
-from joserfc.jwk import ECKey
 
 from chassis.crypto.encryption import DecryptionError, derive
+
+if TYPE_CHECKING:
+    from joserfc.jwk import ECKey
 
 PURPOSE = "onehall.cases.evidence-answer"
 
@@ -43,6 +43,8 @@ class AnswerKeys:
 
     def open(self, evidence_id: str, encrypted: str) -> dict[str, Any]:
         """Decrypt an answer. Raise `DecryptionError` if that fails or if the content is not a JSON object."""
+        from joserfc.errors import JoseError
+
         for key in self._keys:
             try:
                 payload = json.loads(_decrypt(encrypted, _pair(key, evidence_id)))
@@ -55,9 +57,14 @@ class AnswerKeys:
 
 
 def _pair(key: str, evidence_id: str) -> ECKey:
+    # imported where it is used, because many cities ask for no evidence over the bus
+    from joserfc.jwk import ECKey
+
     number = int.from_bytes(derive(key, f"{PURPOSE}/{evidence_id}"))
     return ECKey.import_key(ec.derive_private_key(number % (_ORDER - 1) + 1, ec.SECP256R1()))
 
 
 def _decrypt(encrypted: str, key: ECKey) -> bytes:
+    from joserfc import jwe
+
     return jwe.decrypt_compact(encrypted, key, algorithms=_ALGORITHMS).plaintext or b""
