@@ -12,7 +12,8 @@ from cli.upgrade.cases_conversion import CasesConversion
 from cli.upgrade.conversion import BATCH_SIZE, Batch
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import number_blind_index, store
-from services.cases.documents.results.backfill import SKIPPED, UNTRUE, record_duplicates
+from services.cases.documents.results.backfill import record_duplicates
+from services.cases.documents.results.review_reasons import SKIPPED, UNTRUE
 
 _UNREAD: Final = text(
     "SELECT CAST(id AS text) FROM results WHERE number_hashes IS NULL AND decision = 'approved'"

@@ -107,7 +107,7 @@ def test_a_command_that_looks_loads_only_what_it_needs(command):
 
 
 def test_the_checks_of_the_tables_load_no_running_service():
-    assert not list_loaded("import cli.doctor.tables") & _NO_COMMAND_NEEDS
+    assert not list_loaded("import cli.doctor.tables") & (_NO_COMMAND_NEEDS | {"holidays"})
 
 
 def test_no_import_loads_the_dictionary_of_traditional_characters():

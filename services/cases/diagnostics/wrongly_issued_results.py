@@ -14,7 +14,7 @@ from onehall.contracts.actors import COMPANY_PREFIX
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.core.encryption import Ciphers
 from services.cases.core.forms import loader as form_loader
-from services.cases.documents.results import backfill
+from services.cases.documents.results import review_reasons
 
 MAX_NAMED: Final = 10
 
@@ -65,9 +65,9 @@ _OF_COMPANIES: Final = text(
     """  # noqa: S608
 )
 _CODES: Final = {
-    backfill.DOUBLED: "numbers-doubled",
-    backfill.SKIPPED: "steps-skipped",
-    backfill.UNTRUE: "approved-after-untrue",
+    review_reasons.DOUBLED: "numbers-doubled",
+    review_reasons.SKIPPED: "steps-skipped",
+    review_reasons.UNTRUE: "approved-after-untrue",
 }
 
 

@@ -18,10 +18,7 @@ from services.cases.core.encryption import Ciphers
 from services.cases.core.transaction import Transaction, TransactionFactory
 from services.cases.documents.results import domain, number_blind_index, store, uniqueness, value_blind_index
 from services.cases.documents.results.domain import Content, Result
-
-DOUBLED: Final = "doubled-number"
-SKIPPED: Final = "skipped-steps"
-UNTRUE: Final = "approved-after-untrue"
+from services.cases.documents.results.review_reasons import DOUBLED
 
 BATCH_SIZE: Final = 200
 _BATCHES_PER_RUN: Final = 10
