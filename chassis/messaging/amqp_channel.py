@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import logging
 import math
+import socket
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
@@ -61,8 +62,26 @@ _NUMBER = "x-publish"
 _FIRST_WAIT_SECONDS = 0.5
 _LONGEST_WAIT_SECONDS = 2
 _MISSING_WAIT_SECONDS = 0.5
+_READ_AHEAD_BYTES = 16_384
 
 Callback = Callable[[], None]
+
+
+def _read_ahead(transport: Any) -> None:
+    """Let py-amqp read all that has arrived. It has a buffer, but would ask the socket nine times for a message."""
+    receive = transport._quick_recv
+    transport._quick_recv = lambda size: receive(max(size, _READ_AHEAD_BYTES))
+
+
+@contextmanager
+def in_one_packet(channel: Any) -> Iterator[None]:
+    """Send what this `with` block writes at its end, so that the broker is woken once."""
+    connected = channel.connection.sock
+    connected.setsockopt(socket.IPPROTO_TCP, socket.TCP_CORK, 1)
+    try:
+        yield
+    finally:
+        connected.setsockopt(socket.IPPROTO_TCP, socket.TCP_CORK, 0)
 
 
 class ResilientConsumer(ConsumerMixin):
@@ -125,6 +144,7 @@ class ResilientConsumer(ConsumerMixin):
         except AccessRefused:
             self.is_consuming = False
             raise
+        _read_ahead(connection.connection.transport)
         # the service receives nothing until its queues are read
         self.is_consuming = False
 

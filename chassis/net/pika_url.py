@@ -1,4 +1,4 @@
-"""Parses the broker's URL for pika. It is apart from `amqp_tls`, so that the gateway does not have to load pika."""
+"""Parses the broker's URL for pika. It is apart from `amqp_tls`, so that the sender of webhooks need not load pika."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""The RPC server, by which the gateway calls methods of a service: `@rpc` marks such a method. Calls come over RabbitMQ
-with Nameko's protocol, or over HTTP while the broker is down.
+"""The RPC server, by which the gateway calls methods of a service: `@rpc` marks such a method. Calls come over
+RabbitMQ, or over HTTP while the broker is down. Both have the body `{"args", "kwargs", "context"}`.
 
 Nameko itself sends a reply on a pooled connection without heartbeats. This connection hangs if the broker freezes, and
 ends the service if the broker is down. Here the reply goes out on the connection that brought the request.
@@ -15,16 +15,17 @@ import threading
 import time
 from collections.abc import Callable, Iterable
 from contextlib import suppress
-from typing import Any
+from functools import partial
+from typing import Any, NamedTuple
 
 from amqp.basic_message import Message as AmqpMessage
 from amqp.exceptions import AccessRefused
 from kombu import Queue
 from nameko import messaging
 from nameko import rpc as nameko_rpc
-from nameko.exceptions import IncorrectSignature, MalformedRequest, MethodNotFound
+from nameko.exceptions import ContainerBeingKilled, IncorrectSignature, MalformedRequest, MethodNotFound
 
-from chassis.messaging.amqp_channel import CONNECTION_ERRORS, ResilientConsumer
+from chassis.messaging.amqp_channel import CONNECTION_ERRORS, ResilientConsumer, in_one_packet
 from chassis.observability.http_server import as_json
 from chassis.runtime.extensions import HttpServer
 from chassis.runtime.rpc_over_http import PATH, reply_to_caller, serve_calls
@@ -43,6 +44,21 @@ _SILENCE_SECONDS = 30.0
 (`_resubscribe`)."""
 
 
+class ReceivedCall(NamedTuple):
+    args: list[Any]
+    kwargs: dict[str, Any]
+    context: dict[str, Any]
+    """Who calls, and in which request."""
+
+
+def read_call(body: bytes) -> ReceivedCall:
+    try:
+        call = json.loads(body)
+        return ReceivedCall(call["args"], call["kwargs"], dict(call.get("context") or {}))
+    except (KeyError, TypeError, ValueError) as error:
+        raise MalformedRequest(str(error)) from error
+
+
 class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
     """Reads RPC requests from queues, as Nameko's own consumer does, but reconnects faster (`ResilientConsumer`). It
     also reports to the health probe whether its loop still runs."""
@@ -57,9 +73,11 @@ class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
 
     def get_consumers(self, consumer_cls: Any, channel: Any) -> Iterable[Any]:
         consumers = super().get_consumers(consumer_cls, channel)
-        for consumer in consumers:
+        for provider, consumer in self._consumers.items():
             # Nameko sets the limit only on the first channel
             consumer.prefetch_count = self.prefetch_count
+            # kombu's own JSON parser would turn some objects in a form into dates and other types
+            consumer.on_message = partial(self._receive, provider)
         return consumers
 
     def on_missing_queue(self, connection: Any) -> None:
@@ -69,9 +87,13 @@ class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
             with suppress(AccessRefused), connection.channel() as channel:
                 provider.declare(channel)
 
-    def handle_message(self, provider: Any, body: Any, message: Any) -> None:
+    def _receive(self, provider: Any, message: Any) -> None:
         self._last_message = time.monotonic()
-        super().handle_message(provider, body, message)
+        if self.container._worker_pool.free():
+            provider.handle_message(message.body, message)
+        else:
+            # Nameko waits for a free worker in a greenlet of its own, so that this loop keeps the connection alive
+            self.handle_message(provider, message.body, message)
 
     def on_iteration(self) -> None:
         self._last_iteration = time.monotonic()
@@ -135,14 +157,9 @@ class RpcConsumer(nameko_rpc.RpcConsumer):
     def handle_result(self, message: Any, result: Any, exc_info: Any) -> tuple[Any, Any]:
         failpoints.reach(f"rpc.done.{message.delivery_info['routing_key']}")
         properties = message.properties
-        reply = AmqpMessage(
-            _dump(result, exc_info),
-            content_type="application/json",
-            content_encoding="utf-8",
-            correlation_id=properties.get("correlation_id"),
-        )
+        reply = AmqpMessage(_dump(result, exc_info), correlation_id=properties.get("correlation_id"))
         try:
-            with self._writing:
+            with self._writing, in_one_packet(message.channel):
                 message.channel.basic_publish(reply, exchange=RPC_EXCHANGE, routing_key=properties.get("reply_to", ""))
                 message.ack()
         except CONNECTION_ERRORS as error:
@@ -191,14 +208,9 @@ class HttpRpc(nameko_rpc.SharedExtension):
         if entrypoint is None:
             return reply_to_caller(None, (MethodNotFound, MethodNotFound(method), None))
         try:
-            call = json.loads(body)
-            arguments, keywords, context = call["args"], call["kwargs"], dict(call.get("context") or {})
-            entrypoint.check_signature(arguments, keywords)
-        except IncorrectSignature as error:
-            return reply_to_caller(None, (IncorrectSignature, error, None))
-        except (KeyError, TypeError, ValueError) as error:
-            return reply_to_caller(None, (MalformedRequest, MalformedRequest(str(error)), None))
-        self.container.spawn_worker(entrypoint, arguments, keywords, context_data=context, handle_result=handle_result)
+            entrypoint.spawn(read_call(body), handle_result)
+        except (IncorrectSignature, MalformedRequest) as error:
+            return reply_to_caller(None, (type(error), error, None))
         return replies.get(timeout=_REPLY_TIMEOUT_SECONDS)
 
 
@@ -224,14 +236,22 @@ class Rpc(nameko_rpc.Rpc):
         except TypeError as error:
             raise IncorrectSignature(str(error)) from error
 
-    def handle_message(self, body: Any, message: Any) -> None:
-        """Handle a call as Nameko does. But refuse a call that the broker delivers for the second time, unless it is
+    def handle_message(self, body: bytes, message: Any) -> None:
+        """Handle a call from the broker. Refuse one that it delivers for the second time, unless the call is
         idempotent: a process may have died after it did the work."""
-        if message.delivery_info.get("redelivered") and not is_repeatable(self.method_name, body.get("args", ())):
-            error = ServiceUnavailable(self.container.service_name)
-            self.rpc_consumer.handle_result(message, None, (ServiceUnavailable, error, None))
-        else:
-            super().handle_message(body, message)
+        call = read_call(body)
+        if message.delivery_info.get("redelivered") and not is_repeatable(self.method_name, call.args):
+            raise ServiceUnavailable(self.container.service_name)
+        try:
+            self.spawn(call, partial(self.handle_result, message))
+        except ContainerBeingKilled:
+            self.rpc_consumer.requeue_message(message)
+
+    def spawn(self, call: ReceivedCall, handle_result: Callable[..., tuple[Any, Any]]) -> None:
+        self.check_signature(call.args, call.kwargs)
+        self.container.spawn_worker(
+            self, call.args, call.kwargs, context_data=call.context, handle_result=handle_result
+        )
 
 
 def rpc[Method: Callable[..., Any]](method: Method) -> Method:

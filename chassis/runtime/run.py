@@ -16,7 +16,7 @@ import sys
 import threading
 import warnings
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from typing import Any
 
 from chassis.util.startup_tuning import fast_imports
@@ -68,6 +68,7 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
         from chassis.config import settings
         from chassis.db import schema_check, startup_log
         from chassis.observability import logs, tracing
+    _drop_debug_work()
     logs.configure(service.name)
     configuration = settings.load(service.settings_class)
     schema_check.enforce(service.name)
@@ -103,12 +104,27 @@ def _without_pyopenssl() -> Iterator[None]:
         del sys.modules["OpenSSL"]
 
 
+def _drop_debug_work() -> None:
+    """For each call, Nameko times four steps and draws an id. It needs them only for debug lines, which are off."""
+    from nameko import containers
+
+    untimed = nullcontext()
+    containers._log_time = lambda *_: untimed
+    containers.WorkerContext.call_id_stack = ()
+
+
 def _wait_for_socket(descriptor: int, is_writing: bool, seconds: float) -> bool:
-    """Let other greenlets run meanwhile. Unlike its trampoline, eventlet's patched `select` polls once more at the
-    timeout, so a process that was busy itself does not give up a server that has responded."""
-    if is_writing:
-        return any(select.select([], [descriptor], [], seconds))
-    return any(select.select([descriptor], [], [], seconds))
+    """Let other greenlets run until the socket is ready."""
+    from eventlet.hubs import trampoline
+
+    try:
+        trampoline(descriptor, read=not is_writing, write=is_writing, timeout=seconds, timeout_exc=TimeoutError)
+    except TimeoutError:
+        # poll once more, so that a process that was busy itself does not give up a server that has responded
+        if is_writing:
+            return any(select.select([], [descriptor], [], 0))
+        return any(select.select([descriptor], [], [], 0))
+    return True
 
 
 def offload[T](function: Callable[..., T], *arguments: Any) -> T:

@@ -1,49 +1,35 @@
-"""Nameko's RPC protocol over AMQP, for asyncio.
+"""Calls the Nameko services over AMQP, from asyncio.
 
 A call is a message to the topic exchange `nameko-rpc` with the routing key `service.method`. Its reply arrives in a
-queue of this process. `mandatory`, together with publisher confirms, reports an unknown service at once.
-
-Calls use classic queues. A quorum queue would write each call to the disks of several nodes, although a call is useless
-as soon as its caller has stopped waiting. The disadvantage is that a classic queue is lost with its node, and must then
-be created again on another one.
-
-Calls and replies go through aiormq, on which aio-pika is built. aio-pika would copy each message into an object of its
-own, and start one more task for each reply.
-
-With quorum queues an RPC took 12 ms instead of 4 (three nodes of RabbitMQ 4.3 on two shared cores).
+queue of this process. The broker returns a call for which there is no queue at once (`mandatory`).
 """
 
 from __future__ import annotations
 
 import asyncio
-import json
 import logging
+import time
 import uuid
 from contextlib import suppress
-from typing import Any, cast
+from typing import Any
 
-import aio_pika
-from aio_pika.abc import AbstractChannel, AbstractConnection
-from aiormq import Channel, spec
-from aiormq.abc import DeliveredMessage
+from pika import BasicProperties
 
-from chassis.net.amqp_tls import aio_pika_context
 from chassis.observability import dependency_health, statusz
-from gateway.rpc.broker_probe import CONFIRM_SECONDS, POLL_SECONDS, Blocked, BrokerProbe
+from chassis.util.json_parsing import parse_json
+from gateway.rpc.amqp import CONNECT_SECONDS, FAILURES, Channel, Connection
 from gateway.rpc.calls import Call, ConnectionLost
-from onehall.contracts.broker_accounts import REPLY_PREFIX, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, rpc_queue
+from gateway.rpc.publisher import CONFIRM_SECONDS, Blocked, Publisher
+from gateway.rpc.service_queues import declare_services
+from onehall.contracts.broker_accounts import REPLY_PREFIX, REPLY_QUEUE_PREFIX, RPC_EXCHANGE
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.contracts.topology import SERVICES
 
 REPLY_QUEUE_TTL = 300_000
-HEARTBEAT = 5
-CONNECT_SECONDS = 5.0
 BEGIN_SECONDS = 20.0
 """How many seconds the gateway may take to connect to the broker and declare all queues. A broker that is just starting
 may accept the login and then stop responding."""
-LOST_SECONDS = 2.0
-"""How many seconds declaring a queue may take. RabbitMQ 4 finds a queue at once, unless it was on a node that is lost:
-then it looks for a minute."""
+POLL_SECONDS = 0.25
+"""How many seconds may pass until an alarm is noticed that blocks messages on their way."""
 SILENCE_SECONDS = 1.0
 """If calls wait for replies, and the broker has accepted nothing for this time, the gateway probes whether it still
 does. The replies may be stuck."""
@@ -51,12 +37,11 @@ FIRST_BACKOFF, MAX_BACKOFF = 0.2, 1.0
 VERSION_ENTRY = "broker_version"
 """The entry at `/statusz` with the version of RabbitMQ at the last connection."""
 
-# aiormq raises RuntimeError for a connection that closes while it is used; TimeoutError is an OSError
-_FAILURES = (OSError, aio_pika.exceptions.AMQPError, RuntimeError)
-
 log = logging.getLogger(__name__)
-# aiormq logs every failed attempt to connect as an error. `keep_connected` logs the first one, and its consequences
-logging.getLogger("aiormq.connection").setLevel(logging.CRITICAL)
+
+
+class _NoQueue(Exception):
+    """The broker has returned a call, because its service has no queue."""
 
 
 class Broker:
@@ -67,79 +52,78 @@ class Broker:
         self._uri = uri
         self._seconds = seconds
         self._reply_to = ""
-        self._channel: Channel | None = None
-        self._probe: BrokerProbe | None = None
-        self._publishing: set[asyncio.Timeout] = set()
-        self._connection: AbstractConnection | None = None
+        self._connection: Connection | None = None
+        self._publisher: Publisher | None = None
+        """It is set while calls can go over the broker."""
         self._lost = asyncio.Event()
-        self._pending: dict[str, asyncio.Future[dict[str, Any]]] = {}
+        self._pending: dict[str, asyncio.Future[bytes]] = {}
 
     @property
     def is_connected(self) -> bool:
         """Whether calls can go over the broker. They cannot while an alarm blocks messages."""
-        return self._channel is not None
+        return self._publisher is not None
 
     async def accepts_messages(self) -> bool:
         """Whether the broker accepts messages now. Ask this before a call that is not idempotent: if it were stuck at
         the broker, nobody would know whether it is carried out."""
-        probe = self._probe
-        if probe is None or not self.is_connected:
+        publisher = self._publisher
+        if publisher is None:
             return False
         try:
-            await probe.require_acceptance()
-        except _FAILURES:
+            await publisher.require_acceptance()
+        except FAILURES:
             # the gateway may have connected again in the meantime, and the new connection works
-            if self._probe is probe:
+            if self._publisher is publisher:
                 self._drop_connection()
             return False
         return self.is_connected
 
     async def keep_connected(self) -> None:
         """Connect to the broker, and connect again whenever the connection is lost, until this task is cancelled."""
+        # pika logs every failed attempt to connect as several errors. This method logs the first one
+        logging.getLogger("pika").setLevel(logging.CRITICAL)
         pause = FIRST_BACKOFF
         while True:
             try:
                 async with asyncio.timeout(BEGIN_SECONDS):
-                    channel, self._probe = await self._connect()
-                await self._wait_for_acceptance(self._probe)
-                self._channel = channel
+                    publisher = await self._connect()
+                await self._wait_for_acceptance(publisher)
+                self._publisher = publisher
                 dependency_health.mark_up(dependency_health.BROKER)
                 pause = FIRST_BACKOFF
-                await self._watch(self._probe)
+                await self._watch(publisher)
                 dependency_health.mark_down(dependency_health.BROKER, "connection-lost")
                 log.warning("the connection to the broker is lost, so services are called over HTTP")
-            except _FAILURES as error:
+            except FAILURES as error:
                 # a warning for the first failed attempt only, since the next ones say the same
                 level = logging.WARNING if pause == FIRST_BACKOFF else logging.DEBUG
                 log.log(
                     level, "the broker cannot be reached (%s), so services are called over HTTP", type(error).__name__
                 )
                 dependency_health.mark_down(dependency_health.BROKER, dependency_health.error_code_of(error))
-                self._drop_connection()
-            await self._close()
+            await self.close()
             await asyncio.sleep(pause)
             pause = min(pause * 2, MAX_BACKOFF)
 
-    async def _wait_for_acceptance(self, probe: BrokerProbe) -> None:
+    async def _wait_for_acceptance(self, publisher: Publisher) -> None:
         """Wait until the broker accepts messages. Raise `ConnectionError` if the connection is lost before."""
         try:
-            await probe.require_acceptance()
+            await publisher.require_acceptance()
         except Blocked:
             log.warning("the broker accepts no messages (memory or disk alarm), so services are called over HTTP")
-            while await probe.is_blocked():
+            while publisher.is_blocked:
                 dependency_health.mark_down(dependency_health.BROKER, dependency_health.BLOCKED)
                 if await self._is_lost_within(POLL_SECONDS):
                     raise ConnectionError from None
-            await probe.require_acceptance()
+            await publisher.require_acceptance()
 
-    async def _watch(self, probe: BrokerProbe) -> None:
+    async def _watch(self, publisher: Publisher) -> None:
         """Return when the connection is lost. If an alarm begins, drop the connection, because calls may be stuck in
         it: when the alarm ends, the broker would carry them out, although their callers have stopped waiting."""
         while not await self._is_lost_within(POLL_SECONDS):
-            silence = asyncio.get_running_loop().time() - probe.accepted_at
-            if await probe.is_blocked():
+            if publisher.is_stuck:
                 self._drop_connection()
-            elif self._pending and silence > SILENCE_SECONDS:
+            elif self._pending and time.monotonic() - publisher.accepted_at > SILENCE_SECONDS:
                 await self.accepts_messages()
 
     async def _is_lost_within(self, seconds: float) -> bool:
@@ -150,15 +134,17 @@ class Broker:
 
     async def close(self) -> None:
         self._drop_connection()
-        await self._close()
+        connection, self._connection = self._connection, None
+        if connection is not None:
+            await connection.close()
 
-    async def open_channel(self) -> AbstractChannel:
+    async def open_channel(self) -> Channel:
         """Open a new channel at the broker. It is separate from the one for calls, so that its errors do not affect
         them. Raise `ConnectionLost` if there is no connection."""
         if self._connection is None or not self.is_connected:
             raise ConnectionLost
         async with asyncio.timeout(CONNECT_SECONDS):
-            return await self._connection.channel(publisher_confirms=False)
+            return await self._connection.open_channel()
 
     async def call(self, call: Call) -> dict[str, Any]:
         """Send a call to a service, and return the body of its reply.
@@ -166,46 +152,34 @@ class Broker:
         Raise `ConnectionLost` if the connection breaks, or `ServiceUnavailable` for a service that is unknown or does
         not reply. Use this method only while `is_connected` is true.
         """
-        reply: asyncio.Future[dict[str, Any]] = asyncio.get_running_loop().create_future()
-        self._pending[call.id] = reply
+        self._publish(call)
+        reply = self._pending[call.id] = asyncio.get_running_loop().create_future()
         try:
-            await self._publish(call)
             async with asyncio.timeout(self._seconds):
-                return await reply
+                body: dict[str, Any] = parse_json(await reply)
+                return body
         except TimeoutError as error:
             raise ServiceUnavailable(call.service) from error
+        except _NoQueue:
+            await self._restore()
+            raise ServiceUnavailable(call.service) from None
         finally:
             self._pending.pop(call.id, None)
-            _forget(reply)
 
-    async def _publish(self, call: Call) -> None:
-        channel, probe, body, properties = self._channel, self._probe, call.to_json(), self._properties(call)
-        if channel is None or probe is None:
+    def _publish(self, call: Call) -> None:
+        if self._publisher is None:
             raise ConnectionLost
+        properties = BasicProperties(
+            correlation_id=call.id,
+            reply_to=self._reply_to,
+            # the caller stops waiting then, so a service that comes back later must not carry out this call
+            expiration=str(round(self._seconds * 1000)),
+        )
         try:
-            async with asyncio.timeout(CONFIRM_SECONDS) as limit:
-                self._publishing.add(limit)
-                try:
-                    # `wait` is for the socket's buffer. The confirmation, which comes later, says more
-                    confirmation = await channel.basic_publish(
-                        body,
-                        exchange=RPC_EXCHANGE,
-                        routing_key=call.name,
-                        properties=properties,
-                        mandatory=True,
-                        wait=False,
-                    )
-                finally:
-                    # here, because `_drop_connection` cannot end a timeout that is over
-                    self._publishing.discard(limit)
-        except _FAILURES as error:
+            self._publisher.publish(RPC_EXCHANGE, call.name, call.to_json(), properties, mandatory=True)
+        except FAILURES as error:
             self._drop_connection()
             raise ConnectionLost from error
-        probe.accepted_at = asyncio.get_running_loop().time()
-        # without on_return_raises, a message that found no queue is returned as the result
-        if isinstance(confirmation, DeliveredMessage):
-            await self._restore()
-            raise ServiceUnavailable(call.service)
 
     async def _restore(self) -> None:
         """Declare the queue of a service again after it was lost with its node. The service waits until it exists, and
@@ -214,117 +188,61 @@ class Broker:
             return
         try:
             async with asyncio.timeout(CONFIRM_SECONDS):
-                await _declare_services(self._connection)
-        except _FAILURES:
+                await declare_services(self._connection)
+        except FAILURES:
             self._drop_connection()
 
-    def _properties(self, call: Call) -> spec.Basic.Properties:
-        return spec.Basic.Properties(
-            content_type="application/json",
-            content_encoding="utf-8",
-            delivery_mode=aio_pika.DeliveryMode.NOT_PERSISTENT,
-            correlation_id=call.id,
-            message_id=call.id,
-            reply_to=self._reply_to,
-            # the caller stops waiting then, so a service that comes back later must not carry out this call
-            expiration=str(round(self._seconds * 1000)),
-            headers={f"nameko.{name}": value for name, value in call.context.items() if value is not None}
-            | {"nameko.call_id_stack": [f"gateway.{call.method}.{call.id}"]},
-        )
-
-    async def _connect(self) -> tuple[Channel, BrokerProbe]:
+    async def _connect(self) -> Publisher:
         self._lost.clear()
-        self._connection = await aio_pika.connect(
-            self._uri, heartbeat=HEARTBEAT, timeout=CONNECT_SECONDS, ssl_context=aio_pika_context(self._uri)
-        )
-        connection = self._connection
+        connection = self._connection = Connection()
+        await connection.open(self._uri)
+        channel = await connection.open_channel()
+        own = str(uuid.uuid4())
+        self._reply_to = f"{REPLY_PREFIX}{own}"
+        replies = f"{REPLY_QUEUE_PREFIX}{own}"
+        publisher = Publisher(channel, probe_exchange=replies)
 
-        def on_closed(*_: object) -> None:
+        def on_closed() -> None:
+            publisher.fail()
             # a previous connection may report late that it was closed, which does not affect the present one
             if self._connection is connection:
                 self._drop_connection()
 
-        connection.close_callbacks.add(on_closed)
-        channel = await connection.channel(publisher_confirms=True, on_return_raises=False)
-        channel.close_callbacks.add(on_closed)
-        exchange = await channel.declare_exchange(RPC_EXCHANGE, aio_pika.ExchangeType.TOPIC, durable=True)
-        await _declare_services(connection)
-        own = str(uuid.uuid4())
-        self._reply_to = f"{REPLY_PREFIX}{own}"
-        replies = await channel.declare_queue(
-            f"{REPLY_QUEUE_PREFIX}{own}", exclusive=True, arguments={"x-expires": REPLY_QUEUE_TTL}
-        )
-        await replies.bind(exchange, self._reply_to)
-        plain = cast("Channel", await channel.get_underlay_channel())
-        await plain.basic_consume(replies.name, self._on_reply, no_ack=True)
+        # a connection that ends closes its channels
+        channel.on_closed = on_closed
+        connection.on_blocked = publisher.on_blocked
+        channel.plain.add_on_return_callback(self._on_return)
+        await channel.request("confirm_delivery", publisher.on_confirmation)
+        await channel.request("exchange_declare", RPC_EXCHANGE, "topic", durable=True)
+        await declare_services(connection)
+        await channel.request("queue_declare", replies, exclusive=True, arguments={"x-expires": REPLY_QUEUE_TTL})
+        await channel.request("queue_bind", replies, RPC_EXCHANGE, self._reply_to)
+        # the queue is bound to the exchange for probes only so that both are deleted when the connection ends
+        await channel.request("exchange_declare", replies, "direct", auto_delete=True)
+        await channel.request("queue_bind", replies, replies, replies)
+        await channel.consume(replies, self._on_reply)
         log.info("connected to the broker")
-        version = str(plain.connection.server_properties.get("version", ""))
+        version = connection.server_version
         statusz.add_entry(VERSION_ENTRY, lambda: version)
-        return plain, await BrokerProbe.prepare(connection, channel, replies)
+        return publisher
 
-    async def _close(self) -> None:
-        connection, self._connection = self._connection, None
-        if connection is None:
-            return
-        try:
-            async with asyncio.timeout(1):
-                await connection.close()
-        except _FAILURES:
-            log.debug("the connection was closed already")
+    def _on_reply(self, properties: BasicProperties, body: bytes) -> None:
+        reply = self._pending.get(str(properties.correlation_id))
+        if reply is not None and not reply.done():
+            reply.set_result(body)
 
-    async def _on_reply(self, message: DeliveredMessage) -> None:
-        reply = self._pending.get(message.header.properties.correlation_id or "")
-        if reply is None or reply.done():
-            return
-        try:
-            reply.set_result(json.loads(message.body))
-        except ValueError as error:
-            reply.set_exception(error)
+    def _on_return(self, _channel: object, _method: object, properties: BasicProperties, _body: bytes) -> None:
+        reply = self._pending.get(str(properties.correlation_id))
+        if reply is not None and not reply.done():
+            reply.set_exception(_NoQueue())
 
     def _drop_connection(self) -> None:
         """Treat the connection as lost. All calls that wait for a reply fail at once, and `keep_connected` connects
         again."""
-        self._channel = None
+        publisher, self._publisher = self._publisher, None
+        if publisher is not None:
+            publisher.fail()
         self._lost.set()
-        for limit in self._publishing:
-            if not limit.expired():
-                limit.reschedule(asyncio.get_running_loop().time())
         for reply in self._pending.values():
             if not reply.done():
                 reply.set_exception(ConnectionLost())
-
-
-async def _declare_services(connection: AbstractConnection) -> None:
-    """Declare the queue of each service, in the same way as Nameko does. The services cannot always do this themselves,
-    since the broker may not allow them to declare anything."""
-    await asyncio.gather(*(_declare(connection, service) for service in SERVICES))
-
-
-async def _declare(connection: AbstractConnection, service: str) -> None:
-    name = rpc_queue(service)
-    try:
-        async with asyncio.timeout(LOST_SECONDS):
-            await _declare_on(await connection.channel(publisher_confirms=False), name, service)
-    except (TimeoutError, aio_pika.exceptions.ChannelNotFoundEntity) as error:
-        # use another channel: the broker has closed the first one, or is still looking for the queue there
-        channel = await connection.channel(publisher_confirms=False)
-        try:
-            # if the broker is only slow, the queue may still have calls for a service that is restarting
-            await channel.queue_delete(name, if_unused=True, if_empty=isinstance(error, TimeoutError))
-            log.warning("the queue %s was lost with its node, and is created again", name)
-        except aio_pika.exceptions.ChannelPreconditionFailed:
-            # the queue is in use: the broker is only slow, or another gateway has already created the queue again
-            channel = await connection.channel(publisher_confirms=False)
-        await _declare_on(channel, name, service)
-
-
-async def _declare_on(channel: AbstractChannel, name: str, service: str) -> None:
-    queue = await channel.declare_queue(name, durable=True)
-    await queue.bind(RPC_EXCHANGE, f"{service}.*")
-    await channel.close()
-
-
-def _forget(reply: asyncio.Future[dict[str, Any]]) -> None:
-    """Mark the error of an unused reply as read. Otherwise asyncio would log a warning about it."""
-    if not reply.cancel() and not reply.cancelled():
-        reply.exception()

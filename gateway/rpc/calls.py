@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-import uuid
+import secrets
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -17,6 +17,8 @@ from onehall.contracts.errors import ERROR_OF_PATH
 
 type Method[**P, Result] = Callable[Concatenate[Any, P], Result]
 """A method of a service, named as in `gateway.rpc.methods`."""
+
+_encode = json.JSONEncoder(ensure_ascii=False).encode
 
 
 class InternalError(Exception):
@@ -36,7 +38,7 @@ class Call:
     args: tuple[Any, ...]
     kwargs: dict[str, Any]
     actor: Actor | None = None
-    id: str = field(default_factory=lambda: str(uuid.uuid4()))
+    id: str = field(default_factory=lambda: secrets.token_hex(16))
 
     @property
     def name(self) -> str:
@@ -59,7 +61,10 @@ class Call:
         }
 
     def to_json(self) -> bytes:
-        return json.dumps({"args": self.args, "kwargs": self.kwargs}, ensure_ascii=False).encode()
+        """Return the body of the call for both transports. The context is in the body and not in AMQP headers, which
+        take many times as long to write and to read."""
+        body = {"args": self.args, "kwargs": self.kwargs, "context": self.context}
+        return _encode(body).encode()
 
 
 class Calls:
@@ -84,9 +89,8 @@ class Calls:
 @lru_cache(maxsize=1_000)
 def fields_of(actor: Actor) -> dict[str, Any]:
     """Return the actor's data as a dictionary, without what is empty: `Actor.from_dict` reads it in the same way. It is
-    cached, because the same people call again. Tuples become lists, since AMQP cannot transport tuples."""
-    fields = actor.to_dict().items()
-    return {name: list(value) if isinstance(value, tuple) else value for name, value in fields if value}
+    cached, because the same people call again."""
+    return {name: value for name, value in actor.to_dict().items() if value}
 
 
 def result_of(reply: dict[str, Any]) -> Any:

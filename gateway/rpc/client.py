@@ -7,11 +7,10 @@ import time
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any, Protocol
 
-from aio_pika.abc import AbstractChannel
-
 from chassis.runtime.rpc_spans import start_client_span
 from gateway import metrics
 from gateway.http.head_requests import require_read_only
+from gateway.rpc.amqp import Channel
 from gateway.rpc.batching import RpcBatcher
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, Calls, ConnectionLost, fields_of, result_of
@@ -75,7 +74,7 @@ class Rpc(Calls):
     async def _can_go_over_broker(self, call: Call) -> bool:
         return self._broker.is_connected if call.is_repeatable else await self._broker.accepts_messages()
 
-    async def open_channel(self) -> AbstractChannel:
+    async def open_channel(self) -> Channel:
         """Open a channel at the broker for something other than calls. Raise `ConnectionLost` while the broker is
         down."""
         return await self._broker.open_channel()

@@ -3,7 +3,6 @@ down."""
 
 from __future__ import annotations
 
-import json
 import logging
 from typing import Any
 
@@ -31,11 +30,8 @@ class HttpTransport:
     async def call(self, call: Call) -> dict[str, Any]:
         """Send a call to a service, and return the body of its reply: `{"result": ..., "error": ...}`. Raise
         `ServiceUnavailable` if there is no reply."""
-        body = {"args": call.args, "kwargs": call.kwargs, "context": call.context}
         try:
-            response = await self._client.post(
-                f"{self._urls[call.service]}/rpc/{call.method}", content=json.dumps(body, ensure_ascii=False).encode()
-            )
+            response = await self._client.post(f"{self._urls[call.service]}/rpc/{call.method}", content=call.to_json())
         except httpx2.HTTPError as error:
             raise ServiceUnavailable(call.service) from error
         if response.status_code != httpx2.codes.OK:

@@ -16,7 +16,7 @@ import pytest
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
 from cli.local import health_check
-from gateway.rpc.broker_probe import FRESH_SECONDS
+from gateway.rpc.publisher import FRESH_SECONDS
 from onehall.contracts import filters, topology
 from onehall.contracts.envelope import CONTENT_TYPE, Envelope
 from onehall.contracts.events import CaseSubmitted

@@ -13,9 +13,7 @@ import uuid
 from contextlib import suppress
 from typing import Final, Protocol
 
-import aio_pika
-from aio_pika.abc import AbstractChannel, AbstractIncomingMessage
-
+from gateway.rpc.amqp import FAILURES, Channel
 from gateway.rpc.calls import ConnectionLost
 from gateway.web.live_updates.listeners import Listeners
 from onehall.contracts import topology
@@ -25,7 +23,7 @@ FIRST_BACKOFF, MAX_BACKOFF = 1.0, 60.0
 IDLE_SECONDS: Final = 60.0
 """How long the queue is kept after the last page of a case was closed. Another page may soon be opened."""
 
-_FAILURES = (ConnectionLost, OSError, aio_pika.exceptions.AMQPError, RuntimeError)
+_FAILURES = (ConnectionLost, *FAILURES)
 
 log = logging.getLogger(__name__)
 
@@ -33,7 +31,7 @@ log = logging.getLogger(__name__)
 class Channels(Protocol):
     """Something that can open channels at the broker. In the gateway, this is `gateway.rpc.Rpc`."""
 
-    async def open_channel(self) -> AbstractChannel: ...
+    async def open_channel(self) -> Channel: ...
 
 
 async def consume_forever(channels: Channels, listeners: Listeners) -> None:
@@ -58,25 +56,17 @@ async def _consume(channels: Channels, listeners: Listeners) -> None:
     """Receive changes of cases until nobody has had a page open for a while, or until the connection to the broker is
     lost."""
     channel = await channels.open_channel()
-    closed = asyncio.Event()
-    channel.close_callbacks.add(lambda *_: closed.set())
-
-    async def on_event(message: AbstractIncomingMessage) -> None:
-        dispatch(listeners, message.body)
-
-    queue = await channel.declare_queue(
-        f"{topology.NEWS_PREFIX}{uuid.uuid4()}", exclusive=True, auto_delete=True, arguments=topology.NEWS_ARGUMENTS
-    )
-    await queue.bind(topology.exchange(topology.SUBSCRIBABLE), topology.NEWS_PATTERN)
-    await queue.consume(on_event, no_ack=True)
+    queue = f"{topology.NEWS_PREFIX}{uuid.uuid4()}"
+    await channel.request("queue_declare", queue, exclusive=True, auto_delete=True, arguments=topology.NEWS_ARGUMENTS)
+    await channel.request("queue_bind", queue, topology.exchange(topology.SUBSCRIBABLE), topology.NEWS_PATTERN)
+    await channel.consume(queue, lambda _, body: dispatch(listeners, body))
     # the queue does not have earlier changes, so all pages must ask for their cases
     listeners.resync()
-    while len(listeners) and not closed.is_set():
+    while len(listeners) and not channel.closed.is_set():
         with suppress(TimeoutError):
             async with asyncio.timeout(IDLE_SECONDS):
-                await closed.wait()
-    if not closed.is_set():
-        await channel.close()
+                await channel.closed.wait()
+    channel.close()
 
 
 def dispatch(listeners: Listeners, body: bytes) -> None:

@@ -14,6 +14,7 @@ from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, InternalError, result_of
 from gateway.rpc.http_fallback import HttpTransport
 from onehall.contracts import topology
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.servers.processes import SLOW, running, wait_until
 
 
@@ -63,6 +64,28 @@ def test_a_service_that_restarts_its_consumer_loses_no_call(amqp_uri, rating):
             for number in range(200):
                 pair = (client.call(Call("rating", "get_letters", (length,), {})) for length in (number, 1))
                 assert [result_of(each) for each in await asyncio.gather(*pair)] == ["x" * number, "x"]
+
+    asyncio.run(call())
+
+
+@pytest.mark.slow
+def test_a_call_without_a_queue_fails_at_once_and_the_next_one_works(amqp_uri, rating):
+    async def call() -> None:
+        async with connected(amqp_uri) as client:
+            with pytest.raises(ServiceUnavailable) as raised:
+                await client.call(Call("nobody", "get_letters", (2,), {}))
+            assert not isinstance(raised.value.__cause__, TimeoutError)
+            assert result_of(await client.call(Call("rating", "get_letters", (2,), {}))) == "xx"
+
+    asyncio.run(call())
+
+
+@pytest.mark.slow
+def test_more_calls_than_a_service_has_workers_all_get_their_own_reply(amqp_uri, rating):
+    async def call() -> None:
+        async with connected(amqp_uri) as client:
+            calls = (client.call(Call("rating", "get_letters", (100 * n,), {})) for n in range(300))
+            assert [len(result_of(reply)) for reply in await asyncio.gather(*calls)] == list(range(0, 30_000, 100))
 
     asyncio.run(call())
 

@@ -6,19 +6,23 @@ import asyncio
 import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from pamqp import commands, frame
+from pika import BasicProperties
+from pika.spec import Basic
 
 from chassis.util import request_context
 from gateway.rpc import Call, ConnectionLost, InternalError, Rpc
 from gateway.rpc import broker as broker_module
+from gateway.rpc import publisher as publisher_module
 from gateway.rpc.broker import Broker
-from gateway.rpc.broker_probe import BrokerProbe
 from gateway.rpc.calls import result_of
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.rpc.methods import cases
+from gateway.rpc.publisher import Blocked, Publisher
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ERROR_OF_PATH, InvalidInput, NotFound, ServiceUnavailable
 from tests.support.servers.asyncio_servers import serving
@@ -234,15 +238,22 @@ def test_broker_that_stalls_after_the_handshake_is_reconnected(monkeypatch: pyte
     asyncio.run(scenario())
 
 
+def test_a_refused_connection_is_reported_as_such() -> None:
+    with pytest.raises(ConnectionRefusedError):
+        asyncio.run(Broker("amqp://nobody:secret@127.0.0.1:1//")._connect())
+
+
+def make_publisher(publish=lambda *_: None) -> Publisher:
+    return Publisher(SimpleNamespace(plain=SimpleNamespace(basic_publish=publish)), "probes")
+
+
 def test_failed_publish_fails_all_pending_calls_at_once() -> None:
-    class Channel:
-        async def basic_publish(self, *_: Any, **__: Any) -> None:
-            await asyncio.sleep(0)
-            raise ConnectionResetError
+    def fail(*_: Any) -> None:
+        raise ConnectionResetError
 
     async def scenario() -> None:
         broker = Broker("amqp://nobody@127.0.0.1:1//")
-        broker._channel, broker._probe = Channel(), object()  # type: ignore[assignment]
+        broker._publisher = make_publisher(fail)
         waiting = broker._pending["another call"] = asyncio.get_running_loop().create_future()
         with pytest.raises(ConnectionLost):
             await broker.call(Call("cases", "get_case", ("OH-1",), {}))
@@ -252,16 +263,41 @@ def test_failed_publish_fails_all_pending_calls_at_once() -> None:
 
 
 def test_connection_closed_during_a_probe_does_not_cancel_the_request() -> None:
-    """The library cancels what it was sending. The request that asked for the trial must go on by another transport."""
-
-    class Exchange:
-        async def publish(self, *_: object, **__: object) -> None:
-            raise asyncio.CancelledError
+    """The request that asked for the probe must go on by another transport."""
 
     async def scenario() -> None:
         broker = Broker("amqp://nobody@127.0.0.1:1//")
-        broker._channel = object()  # type: ignore[assignment]
-        broker._probe = BrokerProbe(None, Exchange())  # type: ignore[arg-type]
+        broker._publisher = make_publisher(lambda *_: asyncio.get_running_loop().call_soon(broker._drop_connection))
         assert await broker.accepts_messages() is False
 
     asyncio.run(scenario())
+
+
+def test_a_probe_finds_an_alarm() -> None:
+    async def scenario() -> None:
+        publisher = make_publisher(lambda *_: asyncio.get_running_loop().call_soon(publisher.on_blocked, True))
+        with pytest.raises(Blocked):
+            await publisher.require_acceptance()
+
+    asyncio.run(scenario())
+
+
+@pytest.mark.parametrize(
+    ("confirmations", "is_stuck"),
+    [
+        ([Basic.Ack(3, multiple=True)], False),
+        ([Basic.Ack(3), Basic.Ack(1), Basic.Ack(2)], False),
+        ([Basic.Ack(3), Basic.Ack(2)], True),
+        ([Basic.Ack(2, multiple=True)], True),
+        ([Basic.Nack(3, multiple=True)], True),
+    ],
+)
+def test_a_call_that_the_broker_does_not_confirm_in_time_is_stuck(monkeypatch, confirmations, is_stuck) -> None:
+    publisher = make_publisher()
+    for _ in range(3):
+        publisher.publish("calls", "cases.get_case", b"{}", BasicProperties(), mandatory=True)
+    assert not publisher.is_stuck
+    for confirmation in confirmations:
+        publisher.on_confirmation(SimpleNamespace(method=confirmation))
+    monkeypatch.setattr(publisher_module, "CONFIRM_SECONDS", 1e-9)
+    assert publisher.is_stuck == is_stuck

@@ -9,10 +9,10 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-import aio_pika
 import pytest
+from pika.exceptions import ChannelClosedByBroker
 
-from gateway.rpc import broker
+from gateway.rpc import service_queues
 from onehall.contracts.broker_accounts import rpc_queue
 from onehall.contracts.topology import SERVICES
 
@@ -28,7 +28,7 @@ class Cluster:
         self.bound: dict[str, str] = {}
         self.deleted: list[str] = []
 
-    async def channel(self, publisher_confirms: bool) -> Channel:
+    async def open_channel(self) -> Channel:
         return Channel(self)
 
 
@@ -37,40 +37,37 @@ class Channel:
         self._cluster = cluster
         self._is_stuck = False
 
-    async def declare_queue(self, name: str, durable: bool) -> Queue:
+    async def request(self, method: str, *args: Any, **kwargs: Any) -> None:
+        await getattr(self, method)(*args, **kwargs)
+
+    async def queue_declare(self, name: str, durable: bool) -> None:
         assert not self._is_stuck
         if name in self._cluster.lost:
             self._is_stuck = True
             await asyncio.sleep(60)
-        return Queue(name, self._cluster)
 
     async def queue_delete(self, name: str, if_unused: bool, if_empty: bool) -> None:
         assert not self._is_stuck
         self._cluster.lost.discard(name)
         if (self._cluster.is_only_slow and if_unused) or (name in self._cluster.filled and if_empty):
             self._is_stuck = True
-            raise aio_pika.exceptions.ChannelPreconditionFailed(None, "in use")
+            raise ChannelClosedByBroker(406, "in use")
         self._cluster.deleted.append(name)
 
-    async def close(self) -> None:
+    async def queue_bind(self, name: str, exchange: str, pattern: str) -> None:
+        self._cluster.bound[name] = pattern
+
+    def close(self) -> None:
         pass
-
-
-class Queue:
-    def __init__(self, name: str, cluster: Cluster) -> None:
-        self._name, self._cluster = name, cluster
-
-    async def bind(self, exchange: str, pattern: str) -> None:
-        self._cluster.bound[self._name] = pattern
 
 
 @pytest.fixture(autouse=True)
 def short_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(broker, "LOST_SECONDS", 0.05)
+    monkeypatch.setattr(service_queues, "LOST_SECONDS", 0.05)
 
 
 def declare(cluster: Any) -> None:
-    asyncio.run(broker._declare_services(cluster))
+    asyncio.run(service_queues.declare_services(cluster))
 
 
 @pytest.mark.parametrize("lost", [(), ("cases",), SERVICES], ids=["none", "one", "all"])

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from aiormq.exceptions import ChannelAccessRefused
+from pika.exceptions import ChannelClosedByBroker
 
 from gateway.pages.cases import live_updates
 from gateway.rpc.calls import ConnectionLost
@@ -132,7 +132,7 @@ class FailingBroker:
         raise self.error
 
 
-@pytest.mark.parametrize("error", [ConnectionLost(), ChannelAccessRefused("403")])
+@pytest.mark.parametrize("error", [ConnectionLost(), ChannelClosedByBroker(403, "ACCESS_REFUSED")])
 def test_broker_listener_subscribes_lazily_and_survives_broker_errors(error: Exception) -> None:
     async def scenario() -> None:
         listeners, broker = Listeners(), FailingBroker(error)
