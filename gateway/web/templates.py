@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Callable, Hashable, Mapping, MutableMapping
+from collections.abc import Hashable, Mapping, MutableMapping
 from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Any, Final, cast
@@ -12,7 +12,7 @@ from typing import Any, Final, cast
 from jinja2 import Environment, StrictUndefined, nodes
 from jinja2.ext import Extension
 from jinja2.lexer import Token, TokenStream
-from jinja2.runtime import Context, Macro
+from jinja2.runtime import Macro
 from markupsafe import Markup, escape
 
 from chassis.config import demo_mode
@@ -48,7 +48,7 @@ from gateway.web.outcome_words import find_item_wording, name_outcome
 from gateway.web.tab_bar import is_form, tab_of
 from gateway.web.template_cache import TemplateCache
 from gateway.web.template_loader import LOADER
-from gateway.web.template_optimizer import ConditionalOutput
+from gateway.web.template_optimizer import ConditionalOutput, DirectCodeGenerator
 from onehall.contracts.telephones import telephone
 
 STATIC = Path(__file__).parents[1] / "static"
@@ -198,24 +198,24 @@ class InlineTranslations(Extension):
         return tokens
 
 
-class _Context(Context):
-    def call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-        """Call a function or a macro directly. Jinja would first inspect it for `pass_context` and its relatives, which
-        takes longer than most macros. No function of our templates has one, and all templates are escaped alike."""
-        kwargs.pop("_block_vars", None)
-        kwargs.pop("_loop_vars", None)
-        return function(*args, **kwargs)
+_DICT_ATTRIBUTES: Final = frozenset(dir(dict))
 
 
 class _Environment(Environment):
     """Jinja's environment with cheaper globals, calls and output."""
 
-    context_class = _Context
+    code_generator_class = DirectCodeGenerator
 
     def _parse(self, source: str, name: str | None, filename: str | None) -> nodes.Template:
         tree: nodes.Template = ConditionalOutput().visit(super()._parse(source, name, filename))
         tree.set_environment(self)
         return tree
+
+    def getattr(self, obj: Any, attribute: str) -> Any:
+        """Look into a dictionary first. Jinja would raise and catch an `AttributeError` for each key."""
+        if type(obj) is dict and attribute in obj and attribute not in _DICT_ATTRIBUTES:
+            return obj[attribute]
+        return super().getattr(obj, attribute)
 
     def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
         """Return a template's globals as a `dict`. Jinja copies them for every page and every import in it, which is
