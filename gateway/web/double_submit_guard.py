@@ -21,7 +21,7 @@ from chassis.util import clock
 from gateway.auth.channels import HALL_CHANNEL, channel_for_path
 from gateway.auth.sessions import IGNORED_SUBMITS, LAST_SUBMIT, Cookies
 from gateway.i18n import Catalogue
-from gateway.web.form_recovery import POST_FORM, SEEN_AT
+from gateway.web.form_recovery import SEEN_AT, add_to_forms
 from gateway.web.templates import static_url
 
 MIN_VISIBLE_SECONDS: Final = 1.0
@@ -143,7 +143,7 @@ def with_guard_fields(html: str, seen: str, translate: Catalogue) -> str:
     if not seen:
         return html
     field = f'<input type="hidden" name="{SEEN_AT}" value="{seen}">'
-    html = _MAIN.sub(lambda main: POST_FORM.sub(lambda form: form[0] + field, main[0]), html, count=1)
+    html = _MAIN.sub(lambda main: add_to_forms(main[0], field), html, count=1)
     words = f'data-said="{escape(translate("unseen.detail"))}" data-moment="{MIN_VISIBLE_SECONDS * 1000:.0f}"'
     return html.replace("</head>", f'<script src="{static_url("first-moment.js")}" defer {words}></script>\n</head>', 1)
 

@@ -13,8 +13,10 @@ from typing import Final
 from markupsafe import escape
 
 from gateway.i18n import Catalogue
+from gateway.web.html_search import find_tags
 
-_SUMMARY: Final = re.compile(r'<ul class="govuk-list govuk-error-summary__list">.*?</ul>', re.DOTALL)
+_SUMMARY_START: Final = '<ul class="govuk-list govuk-error-summary__list">'
+_SUMMARY: Final = re.compile(f"{_SUMMARY_START}.*?</ul>", re.DOTALL)
 _LINK: Final = re.compile(r'(?P<start><a href="#(?P<id>[^"]+)">)(?P<text>.*?)</a>', re.DOTALL)
 _GROUP: Final = 'class="govuk-form-group'
 _LABEL: Final = re.compile(r"<(label|legend)\b[^>]*>(?P<text>.*?)</\1>", re.DOTALL)
@@ -23,7 +25,7 @@ _NO_NAME: Final = re.compile(r'<span class="oh-meta".*?</span>|<strong class="go
 
 
 def with_field_names(html: str, translate: Catalogue) -> str:
-    summary = _SUMMARY.search(html)
+    summary = next(find_tags(html, _SUMMARY_START, _SUMMARY), None)
     if summary is None:
         return html
 

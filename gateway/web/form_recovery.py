@@ -24,6 +24,7 @@ from gateway.i18n import is_language
 from gateway.rpc.calls import InternalError
 from gateway.rpc.methods import identity
 from gateway.web.form_refill import Typed, fill_in, leftover
+from gateway.web.html_search import append_to_tags
 from gateway.web.state import get_state
 from gateway.web.text_size import requested_size
 from onehall.contracts.actors import Actor
@@ -59,7 +60,8 @@ POST_FORM = re.compile(r'<form\b(?![^>]*\baction="[^/])[^>]*\bmethod="post"[^>]*
 instead."""
 
 _FILE = re.compile(r'<input\b[^>]*\btype="file"[^>]*\bname="([^"]*)"')
-_BEFORE_FILE = re.compile(r'<input type="hidden" name="acting"[^>]*( form="[\w-]+")>')
+_ACTING_FIELD = '<input type="hidden" name="acting"'
+_BEFORE_FILE = re.compile(_ACTING_FIELD + r'[^>]*( form="[\w-]+")>')
 """Matches a hidden field right before a file input that belongs to another HTML form than the one around it (by its
 attribute `form`). The other form may come later in the page, so the field that says who has opened the page must also
 be added here."""
@@ -98,9 +100,13 @@ def opener_of(actor: Actor) -> list[str | None]:
 def with_opener(html: str, request: Request, visitor: Visitor) -> str:
     """Return the HTML of a page with a hidden field in each form that says, encrypted, who has opened the page."""
     opener = get_state(request).ciphers.opener.close({"of": opener_of(visitor.actor)})
-    html = _BEFORE_FILE.sub(lambda found: found[0] + _hidden(OPENER, opener, found[1]), html)
-    field = _hidden(OPENER, opener)
-    return POST_FORM.sub(lambda found: found[0] + field, html)
+    html = append_to_tags(html, _ACTING_FIELD, _BEFORE_FILE, lambda found: _hidden(OPENER, opener, found[1]))
+    return add_to_forms(html, _hidden(OPENER, opener))
+
+
+def add_to_forms(html: str, field: str) -> str:
+    """Put a field at the beginning of each form that is posted to the gateway."""
+    return append_to_tags(html, "<form", POST_FORM, lambda _: field)
 
 
 def _hidden(name: str, value: str, of_form: str = "") -> str:

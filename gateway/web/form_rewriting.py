@@ -12,13 +12,14 @@ from urllib.parse import urlsplit
 
 from gateway.i18n import Catalogue
 from gateway.web import form_recovery
+from gateway.web.html_search import find_tags
 from gateway.web.templates import static_url
 
 _FORM: Final = re.compile(r'<form\b([^>]*\baction="(/[^"]*)"[^>]*)>')
 _FILLED_IN: Final = re.compile(
-    r'<(?:textarea|select)\b|<input\b(?![^>]*\btype="(?:hidden|file|password|submit)")(?![^>]*\bautocomplete="one-time-code")'
+    r'<(?:textarea|select)\b|<input\b(?![^>]*type="(?:hidden|file|password|submit)")(?![^>]*autocomplete="one-time-code")'
 )
-_PRESSES_ENTER: Final = re.compile(r'<input\b(?![^>]*\btype="(?:hidden|file|submit)")')
+_PRESSES_ENTER: Final = re.compile(r'<input\b(?![^>]*type="(?:hidden|file|submit)")')
 _HIDDEN: Final = re.compile(r'<input type="hidden"[^>]*>')
 _OWN_BUTTON: Final = re.compile(r'<button\b(?![^>]*\btype="button")([^>]*)>')
 _HAS_NAME_OR_ACTION: Final = re.compile(r'(?<![\w-])(?:name|formaction)="')
@@ -44,7 +45,7 @@ class _Form(NamedTuple):
 
 
 def _forms(html: str) -> Iterator[_Form]:
-    for tag in _FORM.finditer(html):
+    for tag in find_tags(html, "<form", _FORM):
         if 'method="post"' in tag[1]:
             content = html[tag.end() : html.find("</form>", tag.end())]
             if _FILLED_IN.search(content):
