@@ -89,7 +89,8 @@ def configure(process: str, level: int = logging.INFO) -> None:
     handler.setFormatter(_JsonFormatter(process))
     logging.basicConfig(level=level, handlers=[handler], force=True)
     # our lines have none of this, and looking it up takes a third of the time of a line
-    logging.logThreads = logging.logProcesses = logging.logMultiprocessing = False
+    logging.logThreads = logging.logProcesses = logging.logMultiprocessing = logging.logAsyncioTasks = False  # type: ignore[attr-defined]
+    logging._srcfile = None
     # these loggers write one line for each request, some with its whole URL, and the metrics show the same better
     logging.getLogger("nameko").setLevel(logging.ERROR)
     for noisy in ("amqp", "pika", "aiormq", "aio_pika", "httpx2", "httpcore2", "alembic"):

@@ -3,7 +3,7 @@ routes what they need from the application."""
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Any
 
 from fastapi import Depends, Request, Security
 from fastapi.security import OAuth2AuthorizationCodeBearer, SecurityScopes
@@ -41,25 +41,29 @@ SCOPES = {
     "contacts": "Read how accounts are reached (programs of the platform only)",
 }
 
-oauth = OAuth2AuthorizationCodeBearer(
-    authorizationUrl="/oauth/authorize",
-    tokenUrl="/oauth/token",
-    scopes=SCOPES,
-    scheme_name="oauth2",
-    auto_error=False,
-)
-Documented = Annotated[str | None, Depends(oauth)]
+_SCHEME: dict[str, Any] = {
+    "authorizationUrl": "/oauth/authorize",
+    "tokenUrl": "/oauth/token",
+    "scopes": SCOPES,
+    "scheme_name": "oauth2",
+    "auto_error": False,
+}
+Documented = Annotated[str | None, Depends(OAuth2AuthorizationCodeBearer(**_SCHEME))]
 """Makes the OpenAPI document say that an operation needs a token. `_actor_of` reads the header itself."""
 
 
-async def get_actor(request: Request, scopes: SecurityScopes, _: Documented) -> Actor:
-    """Return the actor (who is calling) that the request's access token names. Raise `InsufficientScope` if the token
-    lacks a scope that the route needs."""
-    actor = await _actor_of(request)
-    for scope in scopes.scopes:
-        if not actor.has_scope(scope):
-            raise InsufficientScope(scope)
-    return actor
+class _ScopedActor(OAuth2AuthorizationCodeBearer):
+    async def __call__(self, request: Request, scopes: SecurityScopes) -> Actor:  # type: ignore[override]
+        """Return the actor (who is calling) that the request's access token names. Raise `InsufficientScope` if the
+        token lacks a scope that the route needs."""
+        actor = await _actor_of(request)
+        for scope in scopes.scopes:
+            if not actor.has_scope(scope):
+                raise InsufficientScope(scope)
+        return actor
+
+
+get_actor = _ScopedActor(**_SCHEME)
 
 
 async def get_subscriber(request: Request, _: Documented) -> Actor:

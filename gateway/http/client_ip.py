@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime
+from functools import lru_cache
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 
 from starlette.datastructures import Headers
@@ -61,9 +62,7 @@ def _follow(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> tup
     """Return the same IP address as `client_ip`, and whether this host claims to have forwarded the request for another
     one. Such a claim is not trusted."""
     hops = [part.strip() for part in forwarded.split(",")[-_MAX_HOPS:] if part.strip()]
-    ip = peer
-    if peer is not None and (address := _parsed(peer)) is not None:
-        ip = str(address)
+    ip = peer and _normalise(peer)
     while ip is not None and hops and _is_trusted(ip, proxies):
         before = _parsed(hops.pop())
         if before is None:
@@ -71,6 +70,12 @@ def _follow(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> tup
             return ip, False
         ip = str(before)
     return ip, bool(hops)
+
+
+@lru_cache(maxsize=256)
+def _normalise(peer: str) -> str:
+    """It is cached, because a few proxies send all requests."""
+    return str(_parsed(peer) or peer)
 
 
 class UnknownProxyDetector:

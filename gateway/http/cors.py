@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from starlette.datastructures import Headers, MutableHeaders
+from starlette.datastructures import Headers
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
@@ -35,7 +35,7 @@ _EXPOSED_HEADERS: Final = (
 """The response headers that a page may read, besides those that it always can. Older browsers do not know `*` here."""
 
 _ANY_ORIGIN: Final = {"Access-Control-Allow-Origin": "*"}
-_RESPONSE_HEADERS: Final = _ANY_ORIGIN | {"Access-Control-Expose-Headers": ", ".join(_EXPOSED_HEADERS)}
+_RESPONSE_HEADERS: Final = Headers(_ANY_ORIGIN | {"Access-Control-Expose-Headers": ", ".join(_EXPOSED_HEADERS)}).raw
 
 
 class CorsMiddleware:
@@ -57,7 +57,7 @@ class CorsMiddleware:
         async def send_with_cors_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
                 # also without an `Origin`, because a cache may give the same response to a page later
-                MutableHeaders(scope=message).update(_RESPONSE_HEADERS)
+                message["headers"] = [*message["headers"], *_RESPONSE_HEADERS]
             await send(message)
 
         await self._app(scope, receive, send_with_cors_headers)

@@ -14,6 +14,10 @@ from fastapi import APIRouter
 from fastapi.routing import APIRoute
 from starlette.routing import compile_path
 
+from gateway.http import parameter_cache
+
+parameter_cache.install()
+
 _OF_PATH = ("path_regex", "path_format", "param_convertors")
 
 

@@ -249,15 +249,15 @@ class CsrfMiddleware:
         self._base_url = base_url
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if scope["type"] == "http" and self._is_forgery(Request(scope)):
+        if scope["type"] == "http" and self._is_forgery(scope):
             await error_response(Request(scope), CROSS_SITE)(scope, receive, send)
             return
         await self._app(scope, receive, send)
 
-    def _is_forgery(self, request: Request) -> bool:
-        if request.method in SAFE_METHODS or request.url.path.startswith(CSRF_EXEMPT):
+    def _is_forgery(self, scope: Scope) -> bool:
+        if scope["method"] in SAFE_METHODS or scope["path"].startswith(CSRF_EXEMPT):
             return False
-        return is_cross_site(request, self._base_url)
+        return is_cross_site(Request(scope), self._base_url)
 
 
 def is_cross_site(request: Request, base_url: str) -> bool:

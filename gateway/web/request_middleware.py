@@ -6,6 +6,7 @@ from __future__ import annotations
 import logging
 import time
 import uuid
+from contextlib import suppress
 
 from fastapi import Request
 from starlette.datastructures import Headers, MutableHeaders
@@ -38,10 +39,10 @@ UNCOUNTED = ("/healthz", "/readyz", "/metrics", "/statusz")
 
 def correlation_id_of(header: str | None) -> str:
     """Return the caller's `X-Request-ID` if it is a UUID, in the usual spelling. Otherwise return a new id."""
-    try:
-        return str(uuid.UUID(header))
-    except TypeError, ValueError, AttributeError:
-        return str(uuid.uuid4())
+    if header:
+        with suppress(ValueError):
+            return str(uuid.UUID(header))
+    return str(uuid.uuid4())
 
 
 class RequestContextMiddleware:
@@ -203,7 +204,8 @@ class FormRecoveryMiddleware:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        named = Request(scope).query_params.get(form_recovery.PARAMETER) if scope["type"] == "http" else None
+        has_query = scope["type"] == "http" and scope["query_string"]
+        named = Request(scope).query_params.get(form_recovery.PARAMETER) if has_query else None
         is_back = named == form_recovery.BACK and scope["method"] == "POST"
         if named is None or not (is_back or scope["method"] == "GET"):
             await self._app(scope, receive, send)

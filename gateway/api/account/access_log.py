@@ -5,12 +5,13 @@ from __future__ import annotations
 from typing import Annotated
 
 from fastapi import Query
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.account.access_log_schemas import AccessLog
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import CaseNumber, Code, Cursor, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import identity
 
 router = make_router("access log")

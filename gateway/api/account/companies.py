@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Annotated
 
 from fastapi import Query
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.account.company_schemas import (
     BusinessLicence,
@@ -18,6 +18,7 @@ from gateway.api.account.company_schemas import (
 from gateway.api.authentication import ActorOfKnownClient, Services
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import ONE_OR_MORE, Id
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import identity
 
 router = make_router("mandates")

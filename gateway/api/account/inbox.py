@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.account.inbox_schemas import Inbox, Preferences
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import identity, notify
 from gateway.web.language_preference import save_language
 

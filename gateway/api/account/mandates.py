@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.domain.responses.guardianships import Countersignature, GuardianshipEntry
 from gateway.api.account.mandate_schemas import (
@@ -18,6 +18,7 @@ from gateway.api.authentication import ActorOfKnownClient, CasesActor, Services
 from gateway.api.person_id_schemas import number_of
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import identity
 
 router = make_router("mandates")

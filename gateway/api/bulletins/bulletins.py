@@ -5,12 +5,13 @@ from __future__ import annotations
 from typing import Annotated
 
 from fastapi import Query, Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import Services
 from gateway.api.bulletins.bulletin_schemas import Bulletin, BulletinKind, BulletinList
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Cursor, Id, Limit, Text, Version
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
 from gateway.usecases.bulletin_regions import with_region_name, with_region_names

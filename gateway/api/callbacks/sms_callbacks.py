@@ -14,8 +14,9 @@ from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 from fastapi import HTTPException, Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
+from gateway.http.json_response import JSONResponse
 from gateway.http.lazy_routes import Router
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import notify

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.domain.responses.cases import CaseView
 from gateway.api import etags
@@ -14,6 +14,7 @@ from gateway.api.cases.case_schemas import Case, CaseAction, Confirming
 from gateway.api.cases.parameters import IfMatch
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import IdempotencyKeyHeader
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from onehall.contracts.errors import Fault, InvalidInput

@@ -6,7 +6,7 @@ from typing import Annotated, Any, Final
 
 from fastapi import Depends, Query, Request, Security
 from pydantic import BaseModel
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.domain import case_record
 from chassis.domain.case_record import EndedCases
@@ -14,6 +14,7 @@ from gateway.api.authentication import Services, get_archivist
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, Language, Text
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 from gateway.usecases.archive.download import Download
 from onehall.contracts.actors import ARCHIVE_SCOPE, Actor

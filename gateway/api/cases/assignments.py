@@ -5,12 +5,13 @@ from __future__ import annotations
 from typing import Annotated
 
 from fastapi import Query
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.case_schemas import AssignedCases, CaseAssignment, NextCase
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput

@@ -7,7 +7,7 @@ below `/cases` are in the modules beside this one. The docstring of a route is i
 from __future__ import annotations
 
 from fastapi import Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
@@ -18,6 +18,7 @@ from gateway.api.cases.parameters import IdempotencyKey, Purpose
 from gateway.api.cases.progress_schemas import Progress
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, new_idempotency_key, with_consent_explanations
 

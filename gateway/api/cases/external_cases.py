@@ -6,7 +6,7 @@ from typing import Annotated, Literal, cast
 
 from fastapi import Path, Security
 from pydantic import BaseModel, Field
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.domain.external_sites import MAX_URL_LENGTH
 from chassis.domain.responses import external_cases
@@ -15,6 +15,7 @@ from gateway.api.authentication import Services, get_actor
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import TIME_FORMAT, Body, Code, Text
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases, identity
 from onehall.contracts.actors import REPORT_SCOPE, Actor
 from onehall.contracts.external_cases import MAX_STEPS, MAX_VERSION

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.own_external_case_schemas import ExternalCase, ExternalCaseList
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 
 router = make_router("cases")

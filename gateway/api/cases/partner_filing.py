@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from fastapi import Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api import etags
 from gateway.api.authentication import Services
 from gateway.api.cases.case_schemas import CaseFiling
 from gateway.api.counter.presence_schemas import NewPerson
 from gateway.api.person_id_schemas import number_of
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases, identity
 from gateway.web.state import get_state
 from onehall.contracts import identity_documents

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.case_schemas import PersonCases
 from gateway.api.person_id_schemas import PersonSearch, number_of
 from gateway.api.router_factory import make_router
+from gateway.http.json_response import JSONResponse
 from gateway.usecases import case_search
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput

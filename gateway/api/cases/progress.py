@@ -5,12 +5,13 @@ from __future__ import annotations
 from typing import Annotated
 
 from fastapi import Query
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import Services
 from gateway.api.cases.progress_schemas import Progress
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Text
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 
 router = make_router("cases", "/progress")

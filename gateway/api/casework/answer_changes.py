@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from pydantic import BaseModel
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.domain.responses import form_versions
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.parameters import Purpose
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 
 router = make_router("cases", "/cases")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
@@ -10,6 +10,7 @@ from gateway.api.cases.parameters import Purpose
 from gateway.api.casework.note_schemas import CaseNotes, CaseNoteWriting
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import IdempotencyKeyHeader
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 
 router = make_router("cases", "/cases")

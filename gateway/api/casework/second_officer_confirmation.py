@@ -3,7 +3,7 @@ officer requests the action, and a colleague confirms it."""
 
 from __future__ import annotations
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
@@ -12,6 +12,7 @@ from gateway.api.cases.parameters import IfMatch
 from gateway.api.casework.second_officer_schemas import CasesToConfirm, NewSecondOfficerRequest, SecondOfficerAsking
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 
 router = make_router("cases")

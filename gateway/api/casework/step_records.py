@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fastapi import Request
 from pydantic import BaseModel, Field
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.domain.responses import form_versions
 from chassis.domain.responses.case_file import StepRecordList, StepRecordView
@@ -18,6 +18,7 @@ from gateway.api.results.results import FILE_FORM
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Body, Form
 from gateway.files.multipart import FileForm
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 
 router = make_router("cases", "/cases")

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.counter.identity_assurance_schemas import AssuranceRaised, CardSeen
 from gateway.api.person_id_schemas import number_of
 from gateway.api.router_factory import make_router
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import identity
 
 router = make_router("assurance")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from fastapi import Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.counter.presence_schemas import (
@@ -17,6 +17,7 @@ from gateway.api.counter.presence_schemas import (
 )
 from gateway.api.person_id_schemas import number_of
 from gateway.api.router_factory import make_router
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import identity
 from gateway.web.state import get_state
 

@@ -6,13 +6,14 @@ import uuid
 from typing import Annotated, Any
 
 from fastapi import Header, Query
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.department.standard_text_schemas import StandardText, StandardTextList, StandardTextWriting, TextUse
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Id, Text
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 
 router = make_router("standard-texts", "/standard-texts")

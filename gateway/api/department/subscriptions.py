@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Annotated, Any
 
 from fastapi import Security
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import Services, WebhookEndpoints, get_subscriber
 from gateway.api.department.subscription_schemas import (
@@ -23,6 +23,7 @@ from gateway.api.department.subscription_schemas import (
 )
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 from onehall.contracts.actors import Actor
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import Services
 from gateway.api.department.subscriptions import Subscriber
@@ -17,6 +17,7 @@ from gateway.api.department.webhook_schemas import (
 )
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 
 router = make_router("webhooks", "/subscriptions/{name:code}")

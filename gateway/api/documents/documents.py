@@ -7,7 +7,7 @@ from copy import deepcopy
 from typing import Annotated, Any
 
 from fastapi import Query, Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.parameters import Purpose
@@ -16,6 +16,7 @@ from gateway.api.documents.evidence_schemas import ChosenDocuments
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Code, Id, IdempotencyKeyHeader
 from gateway.files.multipart import FileForm
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from onehall.contracts.actors import IN_PERSON

@@ -6,7 +6,7 @@ from __future__ import annotations
 from typing import Annotated
 
 from fastapi import Depends
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services, get_source
 from gateway.api.cases.parameters import IfMatch, Purpose
@@ -22,6 +22,7 @@ from gateway.api.documents.evidence_schemas import (
 from gateway.api.etags import parse_if_match
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, id_number_of
 from onehall.contracts.actors import Actor

@@ -7,13 +7,14 @@ from datetime import date
 from typing import Annotated
 
 from pydantic import BaseModel, Field
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.domain.responses.objections import MAX_NOTE
 from gateway.api.authentication import CasesActor, Catalogue, Services
 from gateway.api.documents.evidence_schemas import Objection
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Body, Id, Text
+from gateway.http.json_response import JSONResponse
 from gateway.i18n import CATALOGUES
 from gateway.usecases.objections import Objected, Objector, Unsent
 

@@ -6,12 +6,13 @@ import uuid
 from typing import Annotated, Literal
 
 from fastapi import Header, Query
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Catalogue, Services
 from gateway.api.feedback.message_schemas import Message, MessageAction, MessageList, MessageWriting
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit, Text
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import rating
 from gateway.usecases.message_routing import find_department, write_message
 

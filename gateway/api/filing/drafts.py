@@ -6,7 +6,7 @@ import uuid
 from typing import Annotated, Any
 
 from fastapi import Header, HTTPException
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.domain.responses.drafts import DraftSummary
 from gateway.api import etags
@@ -16,6 +16,7 @@ from gateway.api.filing.draft_schemas import Draft, DraftBeginning, DraftList, D
 from gateway.api.joint.joint_schemas import WholeJoint
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Id, Text
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, with_consent_explanations
 from gateway.usecases.prefill import begin_prefilled, get_prefilled_draft

@@ -5,13 +5,14 @@ from __future__ import annotations
 from typing import Annotated, Any, Literal
 
 from fastapi import Query
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Catalogue, Services
 from gateway.api.filing.draft_schemas import KnownAnswers
 from gateway.api.item_schemas import Item, ItemList
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit, RepeatableFilter, Text, Version, values_of
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.catalogue_cache import TTL_SECONDS, ItemSearch
 from gateway.usecases.prefill import known_answers
 

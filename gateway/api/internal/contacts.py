@@ -6,7 +6,7 @@ from __future__ import annotations
 from typing import Any
 
 from pydantic import BaseModel
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import ContactsActor, Services
 from gateway.api.internal.contact_schemas import (
@@ -26,6 +26,7 @@ from gateway.api.internal.contact_schemas import (
 )
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases, identity, rating
 from gateway.usecases.rating_by_reply import Reply, rate_or_answer
 from onehall.contracts.authorization import Principal, Target, is_represented_by

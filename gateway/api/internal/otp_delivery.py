@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CodesActor, Services
 from gateway.api.internal.contact_schemas import CodesQuestion, SecurityNoticesQuestion
 from gateway.api.router_factory import make_router
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import identity
 
 router = make_router("codes")

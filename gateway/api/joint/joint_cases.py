@@ -3,13 +3,14 @@ the joint case, and also a case of its own at `/cases`."""
 
 from __future__ import annotations
 
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.parameters import IdempotencyKey
 from gateway.api.joint.joint_schemas import JointAction, JointFiling, JointList, WholeJoint
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, new_idempotency_key, with_consent_explanations
 

@@ -5,13 +5,14 @@ from __future__ import annotations
 from typing import Annotated, Any
 
 from fastapi import Path
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.ratings.encounter_schemas import ChangedRating, EncounterList, EncounterRating, EncounterRatingGiving
 from gateway.api.ratings.rating_schemas import Rating
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Digits
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases, rating
 from onehall.contracts.actors import Actor

@@ -6,13 +6,14 @@ from uuid import UUID
 
 from fastapi import Request
 from pydantic import BaseModel
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.files.download import show
 from gateway.files.multipart import FileForm
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import rating
 from gateway.usecases import feedback_pictures
 

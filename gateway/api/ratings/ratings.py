@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import Query
 from pydantic import WithJsonSchema
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.util import clock
 from gateway.api.authentication import CasesActor, Services
@@ -15,6 +15,7 @@ from gateway.api.ratings.encounters import NO_STORE, rate
 from gateway.api.ratings.rating_schemas import FollowedRating, Rating, RatingGiving, RatingStatistics
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Text
+from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import cases, rating
 from onehall.contracts.errors import CaseNotClosed, NotFound
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Annotated
 
 from fastapi import Query, Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from chassis.domain.responses.records import Period
 from gateway.api.authentication import RecordsActor, Services
@@ -19,6 +19,7 @@ from gateway.api.records.record_schemas import (
 )
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, Language, Limit
+from gateway.http.json_response import JSONResponse
 from gateway.printing.certificates.download import SEALED_LANGUAGE
 from gateway.printing.proofs.download import download
 from gateway.rpc.methods import cases

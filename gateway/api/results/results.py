@@ -6,7 +6,7 @@ from copy import deepcopy
 from typing import Annotated, Any
 
 from fastapi import Query, Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, FileService, Services
@@ -19,6 +19,7 @@ from gateway.api.results.result_schemas import CertificateList, LicenceChoices, 
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, IdempotencyKeyHeader, Language, Limit
 from gateway.files.multipart import FileForm
+from gateway.http.json_response import JSONResponse
 from gateway.i18n import CATALOGUES, preferred
 from gateway.printing import notice_download
 from gateway.printing.certificates.download import download, download_sealed, unprinted_in

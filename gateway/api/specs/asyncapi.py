@@ -7,8 +7,8 @@ from functools import cache
 from typing import Any
 
 from starlette.requests import Request
-from starlette.responses import JSONResponse
 
+from gateway.http.json_response import JSONResponse
 from gateway.http.lazy_routes import Router
 from gateway.web.state import get_state
 from onehall.contracts import asyncapi

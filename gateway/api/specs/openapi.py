@@ -9,12 +9,13 @@ from fastapi.openapi.utils import get_openapi
 from pydantic.json_schema import models_json_schema
 from starlette.concurrency import run_in_threadpool
 from starlette.requests import Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from gateway.api import PREFIX
 from gateway.api.ratings.rating_schemas import RatingGiving
 from gateway.api.schemas import Problem, WrongPlace
 from gateway.api.specs.openapi_examples import add_examples
+from gateway.http.json_response import JSONResponse
 from gateway.http.routing import RouteIndex
 
 _EXTRA_MODELS = (Problem, WrongPlace, RatingGiving)
