@@ -31,6 +31,7 @@ from chassis.db.postgres import (
     is_unavailable,
 )
 from chassis.observability.dependency_health import STANDBY_MISSING
+from chassis.util.json_parsing import parse_json
 from onehall.contracts.errors import ServiceUnavailable
 
 _POOL_SECONDS = 5
@@ -162,6 +163,7 @@ class Database:
             pool_pre_ping=False,
             # statements contain what people wrote in forms, and this must not be logged
             hide_parameters=True,
+            json_deserializer=parse_json,
             connect_args=TCP_TIMEOUTS | {"connection_factory": PipelinedConnection, "application_name": "onehall"},
         )
         self._full_at = -math.inf

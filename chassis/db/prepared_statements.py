@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from functools import lru_cache
 from typing import Any, Final
 
 from sqlalchemy import Result, Select
@@ -42,6 +41,7 @@ class Prepared:
             f"EXECUTE {name} ({', '.join(f'%({each})s' for each in names)})" if names else f"EXECUTE {name}"
         )
         self._unprepared: Final = _PARAMETER.sub(lambda found: f"%({found[1]})s", escaped)
+        self._columns: SimpleResultMetaData | None = None
 
     @classmethod
     def of(cls, name: str, statement: Select[Any]) -> Prepared:
@@ -56,7 +56,22 @@ class Prepared:
 
     def execute(self, session: Session, values: Mapping[str, Any]) -> Result[*tuple[Any, ...]]:
         """Run the statement with these values."""
-        return _execute(session, self._sql_for(session), values)
+        statement = self._sql_for(session)
+        if session._has_events or session.engine._has_events:  # somebody listens for each statement
+            return session.exec_driver_sql(statement, dict(values))
+        # SQLAlchemy would take longer than PostgreSQL, because it describes the columns again for each result. Errors
+        # still go through it, and it decides what happens to the connection
+        connection: Any = session.connection.dbapi_connection
+        cursor = connection.cursor()
+        try:
+            cursor.execute(statement, values)
+            rows = cursor.fetchall() if cursor.description else []
+        except BaseException as error:
+            session._handle_dbapi_exception(error, statement, None, cursor, None)
+        if self._columns is None:
+            self._columns = SimpleResultMetaData([column.name for column in cursor.description or ()])
+        cursor.close()
+        return IteratorResult(self._columns, iter(rows))
 
     def execute_with_next(self, session: Session, values: Mapping[str, Any]) -> None:
         """Send the statement together with the next one of its transaction (`chassis.db.pipelining.with_next`)."""
@@ -79,29 +94,6 @@ class Prepared:
             session.exec_driver_sql(self._prepare)
             info[self._prepare] = True
         return self._execute
-
-
-def _execute(session: Session, statement: str, values: Mapping[str, Any]) -> Result[*tuple[Any, ...]]:
-    """Run a statement without SQLAlchemy. SQLAlchemy would take longer than PostgreSQL, because it describes the
-    columns again for each result. Errors still go through SQLAlchemy, which also decides what happens to the
-    connection."""
-    if session._has_events or session.engine._has_events:  # somebody listens for each statement
-        return session.exec_driver_sql(statement, dict(values))
-    connection: Any = session.connection.dbapi_connection
-    cursor = connection.cursor()
-    try:
-        cursor.execute(statement, values)
-        rows = cursor.fetchall() if cursor.description else []
-    except BaseException as error:
-        session._handle_dbapi_exception(error, statement, None, cursor, None)
-    columns = _columns(tuple(column[0] for column in cursor.description or ()))
-    cursor.close()
-    return IteratorResult(columns, iter(rows))
-
-
-@lru_cache(maxsize=1_000)
-def _columns(names: tuple[str, ...]) -> SimpleResultMetaData:
-    return SimpleResultMetaData(names)
 
 
 class CombinedQuery:

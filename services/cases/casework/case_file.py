@@ -44,6 +44,8 @@ from services.cases.casework.case_licence import add_licence
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.commands import may_ask
 from services.cases.casework.erasure.access import may_erase
+from services.cases.casework.progress.codes import Access, ProgressKeys
+from services.cases.casework.progress.queries import code_for
 from services.cases.casework.second_officer_confirmation import queries as confirmation_queries
 from services.cases.casework.signing.queries import describe_signing
 from services.cases.casework.statutory_dates import add_statutory_dates
@@ -111,13 +113,13 @@ _ONLY_IN_GUIDE: Final = frozenset({"summary", "keywords", "questions", "commitme
 """The parts of an item that no page about a case shows. They would be a fifth of the response."""
 
 
-def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDetail:
+def get_case(tx: Transaction, number: str, purpose: str | None = None, keys: ProgressKeys | None = None) -> CaseDetail:
     """Return a case with its form. The access is logged if the reader is not the applicant (`access_log`).
 
-    `purpose` is the reason that the reader gives, if any.
+    `purpose` is the reason that the reader gives, if any. With `keys`, the applicant also gets the progress code.
     """
     found = _require_visible(tx, number)
-    case, form, numbers, *_ = found
+    case = found.case
     access_log.log_access(tx, case, access.CASE, purpose)
     assignable_officers.remember_system(tx)
     shown: CaseDetail = {**case_view(tx, case), **named_view(tx, found)}
@@ -126,7 +128,7 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     shown["offices"] = describe_offices(tx.places, tx.catalogue, item, case)
     if paper := describe_paper(tx.places, tx.catalogue, item, case, tx.now):
         shown["result_paper"] = paper
-    if repeated := duplicate_claims.list_repeats(tx, case, form):
+    if repeated := duplicate_claims.list_repeats(tx, case, found.form):
         shown["repeats"] = repeated
     if doubts := _plausibility_warnings(tx, found):
         shown["doubts"] = doubts
@@ -136,14 +138,20 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
         if unconfirmed := list_unconfirmed(tx, case):
             shown["unconfirmed"] = unconfirmed
     shown |= assignable_officers.assignment_for_system(case, tx.actor)
-    if numbers:
-        shown["references"] = numbers
+    if found.references:
+        shown["references"] = found.references
     if tx.actor.is_case_system and (photo := photos.list_states(tx, [case]).get(case.number)):
         shown["photo"] = photo
+    _add_progress_code(tx, shown, found, keys)
     return shown
 
 
-def _add_for_whom(tx: Transaction, shown: CaseDetail, found: store.LoadedCase) -> None:
+def _add_progress_code(tx: Transaction, shown: CaseDetail, found: store.FiledCase, keys: ProgressKeys | None) -> None:
+    if keys and (code := code_for(tx, keys, shown, Access(*found.progress_access))):
+        shown["progress_code"] = code
+
+
+def _add_for_whom(tx: Transaction, shown: CaseDetail, found: store.FiledCase) -> None:
     stored = for_whom_store.decrypt(tx.ciphers.for_whom, found.case.number, found.for_whom)
     if given := for_whom_answer.describe(for_whom_answer.mask(tx, stored)):
         shown["for_whom"] = given
@@ -153,7 +161,7 @@ def _works_on(tx: Transaction, case: Case) -> bool:
     return not {*states.STAFF, states.PROGRAM}.isdisjoint(roles.roles_of(tx.actor, case))
 
 
-def _plausibility_warnings(tx: Transaction, found: store.LoadedCase) -> list[dict[str, str]]:
+def _plausibility_warnings(tx: Transaction, found: store.FiledCase) -> list[dict[str, str]]:
     """Return plausibility warnings for answers that cannot be true. Only staff and API clients of the case's
     departments get any."""
     if not _works_on(tx, found.case):
@@ -220,12 +228,18 @@ def get_version(tx: Transaction, number: str) -> int:
 
 
 def get_case_file(
-    tx: Transaction, number: str, purpose: str | None = None, language: str | None = None, *, tells: bool = False
+    tx: Transaction,
+    number: str,
+    purpose: str | None = None,
+    language: str | None = None,
+    keys: ProgressKeys | None = None,
+    *,
+    tells: bool = False,
 ) -> CaseFile:
     """Return everything that a page about the case shows, and what this reader may do now.
 
     The access is logged if the reader is not the applicant. `language` is the reader's language. With `tells`, officers
-    learn that another department has the case. An action on it reveals the same.
+    learn that another department has the case. An action on it reveals the same. For `keys`, see `get_case`.
     """
     with _hiding_damage(tx, number):
         loaded = store.load_with_history(tx, number) if is_case_number(number) else None
@@ -244,6 +258,7 @@ def get_case_file(
     access_log.log_access(tx, found.case, access.CASE, purpose)
     file = file_of(tx, found, history, purpose, language)
     file["item"] = {name: part for name, part in file["item"].items() if name not in _ONLY_IN_GUIDE}
+    _add_progress_code(tx, file["case"], found, keys)
     return file
 
 
@@ -574,9 +589,9 @@ def _hiding_damage(tx: Transaction, number: str) -> Iterator[None]:
         raise
 
 
-def _require_visible(tx: Transaction, number: str) -> store.LoadedCase:
+def _require_visible(tx: Transaction, number: str) -> store.FiledCase:
     with _hiding_damage(tx, number):
-        found = store.load_to_show(tx, number) if is_case_number(number) else None
+        found = store.load_filed_case(tx, number) if is_case_number(number) else None
     if found is None:
         raise NotFound("case", number)
     roles.require_visible(tx.actor, found.case)

@@ -66,7 +66,7 @@ class CaseworkEntrypoints(
     @rpc
     def get_case(self, number: str, purpose: str | None = None) -> CaseDetail:
         with self.transaction() as tx:
-            return self._with_code(tx, case_file.get_case(tx, number, purpose))
+            return case_file.get_case(tx, number, purpose, self._progress_keys())
 
     get_history = rpc_in_transaction(case_file.get_history)
     get_external_case_file = rpc_in_transaction(external_case_file.get_file)
@@ -82,8 +82,7 @@ class CaseworkEntrypoints(
         department has the case, the error says so to officers.
         """
         with self.transaction() as tx:
-            file = case_file.get_case_file(tx, number, purpose, language, tells=tells)
-            return file | {"case": self._with_code(tx, file["case"])}
+            return case_file.get_case_file(tx, number, purpose, language, self._progress_keys(), tells=tells)
 
     @rpc
     def act_on_case(

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import replace
 from functools import cache
 from typing import Any
 
@@ -92,12 +91,11 @@ class CasesBase(RegionalService):
         """
         catalogue = self.catalogue
         with self.database.transaction() as session:
-            opened = self._transaction(session, self.actor, lambda: catalogue)
             known = id_number or (dict(account["documents"]).get(ID_NUMBER) if account else None)
             if account and (company := account.get("company")):
                 # the account's documents are the handler's, whose records must not get into the company's case
                 known = company["credit_code"]
-            yield replace(opened, id_number=known, account=account)
+            yield self._transaction(session, self.actor, lambda: catalogue, known, account)
 
     @contextmanager
     def transaction_of_filer(self, account: Mapping[str, Any] | None = None) -> Iterator[Transaction]:
@@ -112,7 +110,14 @@ class CasesBase(RegionalService):
         """
         return self._transaction(session, SYSTEM, cache(lambda: self.catalogue))
 
-    def _transaction(self, session: Session, actor: Actor, read_catalogue: Callable[[], Catalogue]) -> Transaction:
+    def _transaction(
+        self,
+        session: Session,
+        actor: Actor,
+        read_catalogue: Callable[[], Catalogue],
+        id_number: str | None = None,
+        account: Mapping[str, Any] | None = None,
+    ) -> Transaction:
         KEY.require_checked()
         city = CITY.within(session, self.settings)
         successor_routing.route_to_successors(session, city.places.successors)
@@ -129,6 +134,8 @@ class CasesBase(RegionalService):
             confirmation_assurance=self.settings.confirmation_assurance,
             has_seals=bool(self.settings.seal_url),
             front_office=self.settings.message_department,
+            id_number=id_number,
+            account=account,
         )
 
     @property

@@ -20,7 +20,7 @@ from services.cases.core.authorization_sql import Scope, in_scope
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.forms import loader as form_loader
 from services.cases.core.holdings.subject import Subject, find_subject
-from services.cases.core.store import LoadedCase
+from services.cases.core.store import FiledCase
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.case import Case
@@ -35,7 +35,7 @@ def name_source(case: str = "cases", form: str = "") -> str:
     company = f"(SELECT name FROM companies WHERE account = {case}.applicant)"  # noqa: S608
     columns = ", ".join(f"{case}.{column}" for column in ("number", "item", "item_version", "applicant"))
     stored = f"{form or form_loader.of_case(case)}, encode({case}.for_whom, 'hex')"
-    return f"jsonb_build_array({columns}, {company}, {stored})"
+    return f"json_build_array({columns}, {company}, {stored})"
 
 
 def read_name(tx: Transaction, source: Sequence[Any], item: ServiceItem | None = None) -> str | None:
@@ -46,7 +46,7 @@ def read_name(tx: Transaction, source: Sequence[Any], item: ServiceItem | None =
         return None
     for_whom = for_whom_store.decrypt(tx.ciphers.for_whom, number, bytes.fromhex(stored_for_whom or ""))
     subject = Subject(item or _find_item(tx, code, version), form, for_whom)
-    return _find_name(tx, subject, applicant, company)
+    return _find_name(_mask_answers(tx, subject), applicant, company)
 
 
 def _find_item(tx: Transaction, code: str, version: int) -> ServiceItem:
@@ -56,13 +56,15 @@ def _find_item(tx: Transaction, code: str, version: int) -> ServiceItem:
     return tx.item(code, version)
 
 
-def _find_name(tx: Transaction, subject: Subject, applicant: str, company: str | None) -> str | None:
-    name = _mask_answers(tx, subject).find_name(applicant, company)
+def _find_name(subject: Subject, applicant: str, company: str | None) -> str | None:
+    name = subject.find_name(applicant, company)
     return name[:MAX_NAME_LENGTH] if name else None
 
 
 def _mask_answers(tx: Transaction, subject: Subject) -> Subject:
     masked = handler_id_masking.masked_fields(tx, subject.item)
+    if not masked and not protected_answers.list_withheld(tx, subject.item, subject.answers):
+        return subject
     readable = protected_answers.withhold(tx, subject.item, subject.answers)
     return replace(subject, answers=handler_id_masking.mask(masked, readable))
 
@@ -122,14 +124,12 @@ class NamedForm(TypedDict):
     withheld: NotRequired[list[str]]
 
 
-def named_view(tx: Transaction, found: LoadedCase) -> NamedForm:
+def named_view(tx: Transaction, found: FiledCase) -> NamedForm:
     """Return the form of a case, and whom it is about."""
     subject = find_subject(tx, found)
     company = found.company.name if found.company else None
-    view: NamedForm = {
-        "form": dict(_mask_answers(tx, subject).answers),
-        "named": _find_name(tx, subject, found.case.applicant, company),
-    }
+    masked = _mask_answers(tx, subject)
+    view: NamedForm = {"form": dict(masked.answers), "named": _find_name(masked, found.case.applicant, company)}
     if withheld := protected_answers.list_withheld(tx, subject.item, subject.answers):
         view["withheld"] = withheld
     return view

@@ -33,3 +33,10 @@ def select_field(name: str, table: str = "cases") -> str:
 def select_case(table: str = "cases", prefix: str = "") -> str:
     """Return the columns in the order of the fields, each named after its field."""
     return ", ".join(f"{select_field(name, table)} AS {prefix}{name}" for name in FIELDS)
+
+
+def select_listed_case() -> str:
+    """Return `select_case` for a statement with many rows. They all get the newest revision of the rules, which is read
+    once. Asking for each row whether a rule can apply would take a third of the statement's time."""
+    newest = "(SELECT revision FROM signing_rules ORDER BY serial DESC LIMIT 1)"
+    return select_case().replace(select_field(_SIGNING_REVISION), newest)

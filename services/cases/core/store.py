@@ -9,7 +9,7 @@ import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
-from types import MappingProxyType, NoneType
+from types import NoneType
 from typing import Any, Final, Literal, NamedTuple, get_args, get_origin, get_type_hints
 
 from sqlalchemy import (
@@ -164,21 +164,27 @@ NOTICES_OF_CASE: Final = """(
     ), 'none') END)) FROM case_notices AS notice WHERE notice.number = cases.number
 )"""
 """A column for a query of `cases`: each entry of the history that has a notice, with the state of its seal."""
-_TO_SHOW = f"""
-    SELECT {select_case()}, {form_loader.of_case()} AS form, (
+_FILED_COLUMNS = f"""
+    {select_case()}, {form_loader.of_case()} AS form, (
         SELECT json_agg(json_build_object('owner', owner, 'reference', reference) ORDER BY added_at, owner, reference)
         FROM case_references WHERE number = cases.number
-    ), EXISTS (SELECT FROM opinions WHERE number = cases.number),
-        EXISTS (SELECT FROM declarations WHERE number = cases.number), (
+    ), (
         SELECT fields FROM account_differences AS differing
         WHERE differing.number = coalesce(cases.joint, cases.number) AND differing.item = cases.item
-    ), EXISTS (SELECT FROM case_notes WHERE number = cases.number),
+    ), (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
+    (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), for_whom,
+    (SELECT json_build_array(renewals, is_open) FROM progress_access WHERE progress_access.number = cases.number)
+"""  # noqa: S608
+_LOAD_FILED_CASE = Prepared("filed_case", f"SELECT {_FILED_COLUMNS} FROM cases WHERE number = :number")  # noqa: S608
+_TO_SHOW = f"""
+    SELECT {_FILED_COLUMNS},
+        EXISTS (SELECT FROM opinions WHERE number = cases.number),
+        EXISTS (SELECT FROM declarations WHERE number = cases.number),
+        EXISTS (SELECT FROM case_notes WHERE number = cases.number),
         EXISTS (SELECT FROM attachments WHERE number = cases.number)
         OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint),
-        (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
-        (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins,
-        {NOTICES_OF_CASE},
-        for_whom, (SELECT content FROM result_entries WHERE result_entries.number = cases.number), begun_from,
+        origins, {NOTICES_OF_CASE},
+        (SELECT content FROM result_entries WHERE result_entries.number = cases.number), begun_from,
         ARRAY(SELECT erasures.status FROM erasures WHERE number = cases.number AND erasures.status <> 'dropped'),
         EXISTS (SELECT FROM evidence WHERE evidence.number = cases.number AND evidence.status IN ('asked', 'provided')),
         EXISTS (SELECT FROM evidence WHERE evidence.number = cases.number AND objection IS NOT NULL)
@@ -373,29 +379,38 @@ class Entry(NamedTuple):
     responsible: str | None
 
 
-class LoadedCase(NamedTuple):
-    """A case with its form and the other data that is shown with it.
-
-    `references` are the numbers that others have for it, each with `owner` and `reference`. `differing` are the fields
-    whose answers differ from the applicant's account. Many cases have no opinions, declarations, notes or files. The
-    fields `has_…` say so, which saves a statement for each.
-    """
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FiledCase:
+    """A case with what was filed: its form, by whom, and for whom."""
 
     case: Case
     form: dict[str, Any]
-    references: list[dict[str, str]]
-    has_opinions: bool
-    has_declarations: bool
-    differing: Sequence[str]
-    has_notes: bool
-    has_files: bool
+    references: list[dict[str, str]] = field(default_factory=list)
+    """The numbers that others have for it, each with `owner` and `reference`."""
+    differing: Sequence[str] = ()
+    """The fields whose answers differ from the applicant's account."""
     filer: bytes | None = None
     """The encrypted record of who has filed it."""
     company: Company | None = None
     """The company that applies, or that the applicant has stated."""
-    prefilled: origins.Origins = MappingProxyType({})
     for_whom: bytes | None = None
     """The encrypted record of whom it is for."""
+    progress_access: Sequence[Any] = ()
+    """How often its progress code was renewed, and whether it works. This is empty for the first code."""
+    is_form_unreadable: bool = False
+    """Only `load_many_to_show` returns such a case. Its `form` is empty, and no decision may rest on that."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LoadedCase(FiledCase):
+    """A case with all that its page and its actions need. Many cases have no opinions, declarations, notes or files.
+    The fields `has_…` say so, which saves a statement for each."""
+
+    has_opinions: bool = False
+    has_declarations: bool = False
+    has_notes: bool = False
+    has_files: bool = False
+    prefilled: origins.Origins = field(default_factory=dict)
     result_entries: bytes | None = None
     """What an officer has typed into the draft of its result, encrypted."""
     notices: Sequence[tuple[int, SealState]] = ()
@@ -407,8 +422,6 @@ class LoadedCase(NamedTuple):
     has_open_evidence: bool = False
     """Whether a source is asked for a document, or the applicant has yet to accept its response."""
     has_objection: bool = False
-    is_form_unreadable: bool = False
-    """Only `load_many_to_show` returns such a case. Its `form` is empty, and no decision may rest on that."""
 
 
 def insert_case(tx: Transaction, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -511,6 +524,11 @@ def load_case_with_form(tx: Transaction, number: str) -> tuple[Case, dict[str, A
     return None if row is None else (Case(*row[:-1]), form_loader.read(tx.ciphers.forms, row[-1]))
 
 
+def load_filed_case(tx: Transaction, number: str) -> FiledCase | None:
+    row = _LOAD_FILED_CASE.execute(tx.session, {"number": number}).one_or_none()
+    return None if row is None else FiledCase(**_read_filed(tx, row, form_loader.read))
+
+
 def load_to_show(tx: Transaction, number: str) -> LoadedCase | None:
     """Return the case with its form and the other data that is shown with it."""
     row = _LOAD_TO_SHOW.execute(tx.session, {"number": number}).one_or_none()
@@ -533,34 +551,40 @@ def load_with_history(tx: Transaction, number: str) -> tuple[LoadedCase, list[En
     return _make_loaded(tx, row[:-1]), history
 
 
-def _make_loaded(tx: Transaction, row: Sequence[Any], read: form_loader.Reader = form_loader.read) -> LoadedCase:
-    *row, has_open_evidence, has_objection = row
-    *row, prefilled, notices, for_whom, result_entries, begun_from, erasures = row
-    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
-    company = Company(**copy) if copy else None
-    case = Case(*columns)
+def _read_filed(tx: Transaction, row: Sequence[Any], read: form_loader.Reader) -> dict[str, Any]:
+    """Return the fields of a `FiledCase`."""
+    *columns, form, references, differing, filer, company, for_whom, progress_access = row
     answers = read(tx.ciphers.forms, form)
+    return {
+        "case": Case(*columns),
+        "form": answers or {},
+        "references": references or [],
+        "differing": differing or (),
+        "filer": filer,
+        "company": Company(**company) if company else None,
+        "for_whom": for_whom,
+        "progress_access": progress_access or (),
+        "is_form_unreadable": answers is None,
+    }
+
+
+def _make_loaded(tx: Transaction, row: Sequence[Any], read: form_loader.Reader = form_loader.read) -> LoadedCase:
+    *row, prefilled, notices, result_entries, begun_from, erasures, has_open_evidence, has_objection = row
+    *row, has_opinions, has_declarations, has_notes, has_files = row
     return LoadedCase(
-        case,
-        answers or {},
-        references or [],
-        has_opinions,
-        has_declarations,
-        differing or (),
-        has_notes,
-        has_files,
-        filer,
-        company,
-        origins.parse(prefilled),
-        for_whom,
-        result_entries,
-        notices or (),
-        begun_from,
+        **_read_filed(tx, row, read),
+        has_opinions=has_opinions,
+        has_declarations=has_declarations,
+        has_notes=has_notes,
+        has_files=has_files,
+        prefilled=origins.parse(prefilled),
+        result_entries=result_entries,
+        notices=notices or (),
+        begun_from=begun_from,
         has_erasure_request="proposed" in erasures or "asked" in erasures,
         has_erasure="erased" in erasures,
         has_open_evidence=has_open_evidence,
         has_objection=has_objection,
-        is_form_unreadable=answers is None,
     )
 
 

@@ -106,7 +106,7 @@ def _make_case(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> L
         submitted_at=tx.now,
         updated_at=tx.now,
     )
-    return LoadedCase(case_creation.begin(tx, case, item), answers, [], False, False, (), False, False)
+    return LoadedCase(case=case_creation.begin(tx, case, item), form=answers)
 
 
 def _case_file(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> CaseFile:

@@ -16,7 +16,7 @@ from onehall.contracts import typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.casework import joint_case_file
-from services.cases.core.beneficiary_name import list_named
+from services.cases.core.beneficiary_name import read_name
 from services.cases.core.external_references import store as references
 from services.cases.core.handling import assignable_officers
 from services.cases.core.region_filter import area_of
@@ -64,19 +64,27 @@ def list_cases(
         assignable_officers.save_name(tx, name)
     scope = scope_of(tx.actor, list_filters)
     found = find(tx, scope, list_filters, with_notes=roles.is_staff(tx.actor))
-    rows = store.list_cases(tx.session, scope, list_filters, found, after, size + 1)
+    named: dict[str, str | None] = {}
+    if "applicant" in scope.columns:
+        own = store.list_named_cases(tx.session, scope, list_filters, found, after, size + 1)
+        rows = [case for case, _ in own]
+        for case, source in own[:size]:
+            named[case.number] = read_name(tx, source)
+    else:
+        rows = store.list_cases(tx.session, scope, list_filters, found, after, size + 1)
     if not rows:
         _require_known_items(tx, list_filters)
-    view = _row_view(tx, rows[:size], scope, list_filters)
+    view = _row_view(tx, rows[:size], named, list_filters)
     listed = page(rows, size, key=lambda case: store.key_of(list_filters, case), view=view)
     return {"items": listed["items"], "next": listed["next"]}
 
 
-def _row_view(tx: Transaction, rows: list[Case], scope: Scope, list_filters: Filters) -> Callable[[Case], CaseRow]:
+def _row_view(
+    tx: Transaction, rows: list[Case], named: Mapping[str, str | None], list_filters: Filters
+) -> Callable[[Case], CaseRow]:
     """Load in bulk what the reader gets with these cases, and return the function that makes the row of one."""
     joint_views = joint_case_file.brief_views(tx, rows)
     is_for_staff = roles.is_staff(tx.actor) or tx.actor.is_case_system
-    named = list_named(tx, [case.number for case in rows]) if "applicant" in scope.columns else {}
     names = assignable_officers.names_of(tx, (case.assignee for case in rows))
     photo_states = photos.list_states(tx, rows) if tx.actor.is_case_system else {}
     finding = list_filters.found if roles.is_staff(tx.actor) else None
@@ -84,8 +92,8 @@ def _row_view(tx: Transaction, rows: list[Case], scope: Scope, list_filters: Fil
 
     def view(case: Case) -> CaseRow:
         shown: CaseRow = {**case_view(tx, case), "joint_case": joint_views.get(case.joint or "")}
-        if case.number in named:
-            shown["named"] = named[case.number]
+        if name := named.get(case.number):
+            shown["named"] = name
         if case.number in details:
             shown["finding"] = details[case.number]
         if case.number in photo_states:

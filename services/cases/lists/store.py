@@ -19,7 +19,7 @@ from functools import lru_cache
 from hashlib import sha256
 from typing import Any, Final
 
-from sqlalchemy import text
+from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
@@ -29,7 +29,8 @@ from onehall.contracts.collection import TO_DISPATCH, UNANNOUNCED
 from onehall.contracts.regions import significant
 from services.cases.core import authorization_sql, clerk_reach
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
-from services.cases.core.case_columns import select_case
+from services.cases.core.beneficiary_name import name_source
+from services.cases.core.case_columns import select_listed_case
 from services.cases.core.region_filter import in_area
 from services.cases.core.texts import note_index
 from services.cases.core.transaction import Transaction
@@ -42,7 +43,8 @@ from services.cases.rules.workflow.roles import is_staff
 from services.cases.rules.workflow.states import AWAITS_APPLICANT, ENDED, OPEN, RESULT_UNDER_WAY
 
 MAX_NOTES: Final = 200
-_COLUMNS: Final = select_case()
+_COLUMNS: Final = select_listed_case()
+_NAMED_COLUMNS: Final = f"{_COLUMNS}, {name_source()} AS named"
 
 
 def _listed(words: Sequence[str]) -> str:
@@ -155,17 +157,37 @@ def list_cases(
 
     `after` is the position (`key_of`) of the last case on the previous page.
     """
+    return [Case(*row) for row in _read_page(session, _COLUMNS, scope, filters, found, after, limit)]
+
+
+def list_named_cases(
+    session: Session, scope: Scope, filters: Filters, found: SearchMatches | None, after: str | None, limit: int
+) -> list[tuple[Case, Sequence[Any]]]:
+    """Return the same page, each case with what `beneficiary_name.read_name` needs."""
+    rows = _read_page(session, _NAMED_COLUMNS, scope, filters, found, after, limit)
+    return [(Case(*row[:-1]), row[-1]) for row in rows]
+
+
+def _read_page(
+    session: Session,
+    columns: str,
+    scope: Scope,
+    filters: Filters,
+    found: SearchMatches | None,
+    after: str | None,
+    limit: int,
+) -> Sequence[Row[*tuple[Any, ...]]]:
     keys, values = _keys(scope, filters, found, after, limit)
     if not keys:
         return []
     values |= _bind_hall(session, scope)
-    statement = f"SELECT {_COLUMNS} FROM cases WHERE number IN (SELECT number FROM ({keys}) AS keys)"  # noqa: S608
+    statement = f"SELECT {columns} FROM cases WHERE number IN (SELECT number FROM ({keys}) AS keys)"  # noqa: S608
     statement += f" ORDER BY {f'{worklist_order.OF_CASE}, ' if filters.sort == TURN else ''}{_order(filters)}"
     plain = Filters(handler=filters.handler, assigned=filters.assigned, sort=filters.sort, today=filters.today)
     if found is not None or filters != plain:
-        return [Case(*row) for row in session.execute(text(statement), values)]
+        return session.execute(text(statement), values).all()
     # lists without filters are opened all day, so PostgreSQL plans these statements only once for each connection
-    return [Case(*row) for row in _prepared(statement).execute(session, values)]
+    return _prepared(statement).execute(session, values).all()
 
 
 @lru_cache(maxsize=100)

@@ -39,7 +39,7 @@ pytestmark = pytest.mark.slow
 COSTS = {
     ("citizen", "/"): (1, 1),
     ("citizen", "/cases"): (1, 1),
-    ("citizen", "/cases/{open}"): (1, 2),
+    ("citizen", "/cases/{open}"): (1, 1),
     ("citizen", "/items/{item}"): (0, 0),
     ("citizen", "{form}"): (1, 2),
     ("citizen", "/cases/{closed}/rating"): (2, 5),

@@ -187,13 +187,15 @@ def describe_progress(tx: Transaction, case: Case) -> dict[str, Any]:
     return progress
 
 
-def code_for(tx: Transaction, keys: ProgressKeys, case: CaseView) -> str | None:
-    """Return the code of a case to its applicant, or to the clerk who prints it for them. Others get None."""
+def code_for(tx: Transaction, keys: ProgressKeys, case: CaseView, access: Access | None = None) -> str | None:
+    """Return the code of a case to its applicant, or to the clerk who prints it for them. Others get None. `access` is
+    the state of the code, if it was loaded with the case."""
     if not is_applicants(tx.actor, case["applicant"]):
         return None
-    is_new = case["submitted_at"] == time_view(tx.now)
-    # a case that was just filed has its first code
-    access = Access() if is_new else store.load_access(tx.session, case["number"])
+    if access is None:
+        # a case that was just filed has its first code
+        is_new = case["submitted_at"] == time_view(tx.now)
+        access = Access() if is_new else store.load_access(tx.session, case["number"])
     return keys.code_of(case["number"], access.renewals) if access.is_open else None
 
 

@@ -3,13 +3,13 @@
 
 from __future__ import annotations
 
-import json
 import logging
 import uuid
 from collections.abc import Callable
 from typing import Any, Final
 
 from chassis.crypto.encryption import DataCipher, DecryptionError
+from chassis.util.json_parsing import parse_json
 from onehall.contracts.errors import UnreadableForm
 
 log = logging.getLogger(__name__)
@@ -44,7 +44,7 @@ def bind_to(column: str, row_id: object) -> bytes:
 
 def read(cipher: DataCipher, stored: Stored) -> dict[str, Any]:
     """Return the answers, or raise `UnreadableForm`."""
-    answers: dict[str, Any] = json.loads(decrypt(cipher, "content", stored))
+    answers: dict[str, Any] = parse_json(decrypt(cipher, "content", stored))
     return answers
 
 

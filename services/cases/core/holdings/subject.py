@@ -190,13 +190,13 @@ def _is_same_person(first: ConcernedPerson | None, second: ConcernedPerson | Non
     return is_same_name(first.name, second.name)
 
 
-def find_subject(tx: Transaction, found: cases.LoadedCase) -> Subject:
+def find_subject(tx: Transaction, found: cases.FiledCase) -> Subject:
     case = found.case
     for_whom = store.decrypt(tx.ciphers.for_whom, case.number, found.for_whom)
     return Subject.of_case(tx.item(case.item, case.item_version), found.form, found.differing, for_whom)
 
 
 def load_subject(tx: Transaction, number: str) -> Subject:
-    found = cases.load_to_show(tx, number)
+    found = cases.load_filed_case(tx, number)
     assert found is not None  # noqa: S101 - the caller has checked the access to it
     return find_subject(tx, found)

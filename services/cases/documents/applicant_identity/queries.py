@@ -5,7 +5,7 @@ from __future__ import annotations
 from onehall.contracts.actors import is_company
 from onehall.contracts.identity_verification import Comparison, FiledBy, Filer, Party, PartyRole, Person
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, find_answer
-from services.cases.core.store import LoadedCase
+from services.cases.core.store import FiledCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
 from services.cases.documents.applicant_identity.account_comparison import list_comparable
@@ -13,7 +13,7 @@ from services.cases.documents.applicant_identity.applicant_label import label_an
 from services.cases.documents.applicant_identity.filer import unknown_filer
 
 
-def get_filed_by(tx: Transaction, found: LoadedCase) -> FiledBy:
+def get_filed_by(tx: Transaction, found: FiledCase) -> FiledBy:
     """The caller checks the reader. A case may have no record, as when it was imported."""
     case = found.case
     record = store.decrypt(tx, case.joint or case.number, found.filer)
@@ -28,7 +28,7 @@ def get_filed_by(tx: Transaction, found: LoadedCase) -> FiledBy:
     return {**filer, "comparisons": comparisons}
 
 
-def get_applicant_label(tx: Transaction, found: LoadedCase, filer: Filer) -> str | None:
+def get_applicant_label(tx: Transaction, found: FiledCase, filer: Filer) -> str | None:
     """Return the label that the case has in the worklist."""
     case = found.case
     if found.company and is_company(case.applicant):
@@ -38,7 +38,7 @@ def get_applicant_label(tx: Transaction, found: LoadedCase, filer: Filer) -> str
     return label_answers(case.applicant, tx.item(case.item, case.item_version).description.get("form", {}), found.form)
 
 
-def list_parties(tx: Transaction, found: LoadedCase, filer: Filer) -> list[Party]:
+def list_parties(tx: Transaction, found: FiledCase, filer: Filer) -> list[Party]:
     """Return the applicant, and then the others. The caller checks the reader: a person must not learn whether the
     company that they have stated has an account."""
     case = found.case
@@ -58,7 +58,7 @@ def list_parties(tx: Transaction, found: LoadedCase, filer: Filer) -> list[Party
     return parties
 
 
-def _is_filer_member(tx: Transaction, found: LoadedCase) -> bool | None:
+def _is_filer_member(tx: Transaction, found: FiledCase) -> bool | None:
     """Return whether the account that has filed for the company belongs to it now, or None if that is unknown."""
     record = store.decrypt(tx, found.case.joint or found.case.number, found.filer)
     if record is None or found.company is None or not found.company.is_announced:
@@ -74,7 +74,7 @@ def _describe_person(person: Person | None, role: PartyRole) -> Party:
     return {"role": role, "kind": "person", "name": person["name"] if person else None}
 
 
-def _describe_company(tx: Transaction, found: LoadedCase, role: PartyRole) -> Party:
+def _describe_company(tx: Transaction, found: FiledCase, role: PartyRole) -> Party:
     if company := found.company:
         return {
             "role": role,

@@ -8,6 +8,7 @@ from typing import Final, NotRequired, TypedDict
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
+from chassis.util.json_parsing import parse_json
 from onehall.contracts.identity_verification import Filer
 from services.cases.core.contact_details import CounterContact
 from services.cases.core.transaction import Transaction
@@ -73,5 +74,5 @@ def decrypt(tx: Transaction, number: str, content: bytes | None) -> FilerRecord 
     if content is None:
         return None
     plain = tx.ciphers.filers.decrypt_or_none(bytes(content), number.encode())
-    record: FilerRecord | None = json.loads(plain) if plain else None
+    record: FilerRecord | None = parse_json(plain) if plain else None
     return record

@@ -9,6 +9,7 @@ from sqlalchemy import text
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.cases.documents.results import store
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 from services.cases.documents.results.domain import Result
@@ -41,7 +42,8 @@ _LOCK_CERTIFICATES = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('certificate ' || :paper || ' ' || :holder, 0))"
 )
 # a replaced certificate whose declaration was found untrue may still be stored as superseded
-_SUCCESSION = text(
+_SUCCESSION = Prepared(
+    "succession",
     f"""
     SELECT CAST(r.id AS text) AS id, {", ".join(f"r.{name}" for name in store.NAMES[1:])},
         (SELECT content FROM decision_grounds WHERE result = r.id), r.content,
@@ -54,7 +56,7 @@ _SUCCESSION = text(
     WHERE r.holder = :holder AND r.paper = :paper AND r.form = 'certificate'
         AND (CAST(:ids AS uuid[]) IS NULL OR r.id = ANY (CAST(:ids AS uuid[])))
     ORDER BY r.issued_at DESC, r.id LIMIT :most
-    """  # noqa: S608
+    """,  # noqa: S608
 )
 _TYPES_WITH_SEVERAL = text(
     "SELECT paper FROM results WHERE holder = :holder AND form = 'certificate' AND status = 'valid'"
@@ -79,7 +81,7 @@ def list_succession(
     limit: int | None = None,
 ) -> list[HeldCertificate]:
     """List the certificates that a person has or had of one kind, with any status and what has replaced them."""
-    rows = session.execute(_SUCCESSION, {"holder": holder, "paper": certificate_type, "ids": ids, "most": limit})
+    rows = _SUCCESSION.execute(session, {"holder": holder, "paper": certificate_type, "ids": ids, "most": limit})
     return [HeldCertificate(*store.from_row(row[:-3], cipher), *row[-3:]) for row in map(tuple, rows)]
 
 

@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.core.authorization_sql import SCOPES, Scope, in_scope, in_scopes, scopes_values
 from services.cases.core.beneficiary_name import name_source, read_name
-from services.cases.core.case_columns import FIELDS, select_case
+from services.cases.core.case_columns import FIELDS, select_case, select_listed_case
 from services.cases.core.external_cases.store import select_listed
 from services.cases.core.offers.store import RUNNING_LIST, select_waiting
 from services.cases.core.transaction import Transaction
@@ -29,7 +29,7 @@ from services.cases.rules.workflow.tasks import HAS_TASKS
 
 Row = Mapping[str, Any]
 
-_COLUMNS: Final = select_case()
+_COLUMNS: Final = select_listed_case()
 _NAMED: Final = f"{name_source()} AS named"
 """Whom a case is about. Every list of the overview has it."""
 

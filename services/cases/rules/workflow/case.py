@@ -136,8 +136,8 @@ class Case:
     signing_floor: int = 1
     """The level of review and signature that it had before its last transfer (`core.signing`). It keeps that level."""
     signing_revision: str | None = field(default=None, compare=False)
-    """Identifies the offices' rules for signatures at the time when the case was loaded. It is None if no rule can
-    apply to its department, and is never saved with the case."""
+    """Identifies the offices' rules for signatures at the time when the case was loaded. It is None only if no rule
+    can apply to its department, and is never saved with the case."""
     result_state: str | None = None
     """`revoked`, `cancelled` or `replaced` if the approval has ended so, and `renewing` while an application about a
     licence with a last day is open. To show a case, call `outcome.find_outcome`."""
