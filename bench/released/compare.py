@@ -1,4 +1,4 @@
-"""Measures today's version and the previous release in turn. Nothing may be more than a tenth slower."""
+"""Measures today's version and the previous release in turn. Nothing may miss its aim by more than a tenth."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 
 from bench.released.measurements import MEASURES, TURNS, Measure, wait_until_idle
-from bench.released.ratios import Quantity, Rounds, Turn
+from bench.released.ratios import AIMS_AGAINST, Quantity, Rounds, Turn
 from bench.released.users import NEW_CITIZENS
 from bench.released.versions import RELEASED, SET_UP_TIMEOUT, STOP_TIMEOUT, TODAY, Version, all_versions
 from bench.support.results_table import Result, Table
@@ -45,15 +45,16 @@ def report_released(
 
 
 def compare(table: Table, measured: Collection[Rounds], release: str) -> None:
-    """Print for each quantity how today's version compares with the release. If one is more than a tenth worse, the
-    last line is `slower`."""
+    """Print for each quantity how today's version compares with the release. If one misses its aim by more than a
+    tenth, the last line is `slower`."""
     results = list[Result]()
 
     def result(rounds: Rounds) -> Iterator[Result]:
         ratio = rounds.ratio(TODAY, release)
         medians = "/".join(format_value(rounds.median(name)) for name in (TODAY, release))
         named = f"{rounds.quantity.name} ({medians} {rounds.quantity.unit}".rstrip() + ")"
-        results.append(Result.at_most(named, ratio, 1.00))
+        aim = rounds.quantity.aim if release == AIMS_AGAINST else 1.0
+        results.append(Result.at_most(named, ratio, aim))
         yield results[-1]
 
     print(f"\nthe cost of today's version over that of {release}, less is better", flush=True)

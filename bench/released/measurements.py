@@ -25,6 +25,7 @@ from bench.support.mailbox import Mails
 FILINGS, CONNECTIONS = 64, 16
 READS, LOGINS = 12, 2
 """How often each thing is done in one turn."""
+API_READS, LISTED = 400, 20
 _FILLED: set[str] = set()
 """The names of the versions in which many cases have been filed. Their worklists are no longer compared, because a page
 has 20 cases in some versions, and 50 in others."""
@@ -39,26 +40,31 @@ Measure = Callable[[Version], Measured]
 
 START = Quantity("start of a machine that is set up", "s")
 MEMORY = Quantity("memory of the idle platform", "MB")
+OWN_MEMORY = Quantity("the same without database and broker", "MB", aim=0.8)
 MAIL = Quantity("from a filing to its mail when idle", "ms")
 LOGIN = Quantity("login at a relying party, signed in", "ms")
 LOGIN_WITH_PASSWORD = Quantity("the same with the password", "ms")
 CPU = Quantity("a filing with its mail, CPU of all processes", "ms")
 
-WITH_UUIDS = Quantity("filings a second, mails out, keys are UUIDs", "", more_is_better=True)
-WITH_OTHER_KEYS = Quantity("the same, other keys", "", more_is_better=True)
+WITH_UUIDS = Quantity("filings a second, mails out, keys are UUIDs", "", more_is_better=True, aim=1 / 1.35)
+WITH_OTHER_KEYS = Quantity("the same, other keys", "", more_is_better=True, aim=1 / 1.35)
 KEYS: dict[Quantity, Callable[[], str]] = {
     WITH_UUIDS: lambda: str(uuid.uuid4()),
     WITH_OTHER_KEYS: lambda: f"filing-{uuid.uuid4().hex}",
 }
 """Maps each kind of filing to the function that makes its idempotency keys."""
 
-WORKLIST = Quantity("worklist of an officer", "ms")
+CASE_READS = Quantity("reads of a case over the API, a second", "", more_is_better=True, aim=1 / 1.55)
+LIST_READS = Quantity("lists of 20 of a person's cases, a second", "", more_is_better=True, aim=1 / 1.7)
+
+PAGE_AIM = 0.75
+WORKLIST = Quantity("worklist of an officer", "ms", aim=PAGE_AIM)
 PAGES = {
     Quantity("first page of a citizen", "ms"): ("citizen", "/"),
-    Quantity("my applications", "ms"): ("citizen", "/cases"),
-    Quantity("a case, for the citizen", "ms"): ("citizen", "/cases/{number}"),
+    Quantity("my applications", "ms", aim=PAGE_AIM): ("citizen", "/cases"),
+    Quantity("a case, for the citizen", "ms", aim=PAGE_AIM): ("citizen", "/cases/{number}"),
     WORKLIST: ("officer", "/work"),
-    Quantity("a case, for the officer", "ms"): ("officer", "/cases/{number}"),
+    Quantity("a case, for the officer", "ms", aim=PAGE_AIM): ("officer", "/cases/{number}"),
 }
 """Maps each page that is measured to the person who reads it, and to its path. Every version has these paths."""
 
@@ -72,6 +78,7 @@ def measure_memory(version: Version) -> Measured:
     running = resource_usage.processes(version.state)
     time.sleep(max(0, running[0].create_time() + SETTLING - time.time()))
     yield MEMORY, resource_usage.memory(version.state)
+    yield OWN_MEMORY, resource_usage.own_memory(version.state)
 
 
 def measure_mail(version: Version) -> Measured:
@@ -104,6 +111,27 @@ def _open_case(url: str, cookies: str) -> str:
     kept = dict(cookie.split("=", 1) for cookie in cookies.split("; "))
     kept.update(response.cookies)
     return "; ".join(f"{name}={value}" for name, value in kept.items())
+
+
+def measure_api(version: Version) -> Measured:
+    number = _fill_list(version.base, version.port)
+    headers = (f"Authorization: Bearer {token_of(version.base, CITIZENS[-1])}",)
+    yield CASE_READS, _measure_rate(version, Request(f"/api/v1/cases/{number}", headers=headers))
+    yield LIST_READS, _measure_rate(version, Request(f"/api/v1/cases?limit={LISTED}", headers=headers))
+
+
+def _measure_rate(version: Version, request: Request) -> float:
+    reading = send(version.port, lambda _: request, count=API_READS, connections=CONNECTIONS, expect=200)
+    return API_READS / asyncio.run(reading)
+
+
+@cache
+def _fill_list(base: str, port: int) -> str:
+    """File more than a page of cases for the last citizen, and return the number of one."""
+    token = token_of(base, CITIZENS[-1])
+    form = example_form(base, token)
+    asyncio.run(send(port, lambda _: filing(token, form), count=LISTED, connections=1, expect=201))
+    return asyncio.run(_file_one(port, filing(token, form)))
 
 
 def measure_logins(version: Version) -> Measured:
@@ -144,6 +172,7 @@ MEASURES: dict[str, tuple[int, Measure]] = {
     "memory": (180, measure_memory),
     "mail": (300, measure_mail),
     "pages": (300, measure_pages),
+    "api": (300, measure_api),
     "logins": (300, measure_logins),
     "filings": (900, measure_filings),
 }
@@ -152,7 +181,7 @@ MEASURES: dict[str, tuple[int, Measure]] = {
 `filings` comes last, because it causes the most load, and the parts before it need an idle platform.
 """
 
-TURNS = {"mail": 10, "pages": 20, "logins": 10, "filings": 6}
+TURNS = {"mail": 10, "pages": 20, "api": 8, "logins": 10, "filings": 6}
 """How often each version has its turn in one round, if it is more than once.
 
 A machine may become twice as slow from one second to the next. So each version does a little, and then it is the next

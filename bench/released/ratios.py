@@ -6,6 +6,9 @@ import statistics
 from collections import defaultdict
 from dataclasses import dataclass
 
+AIMS_AGAINST = "4e867a6"
+"""The release against which a quantity has its own aim. Against any other, it must not be worse."""
+
 Turn = tuple[int, int]
 """The numbers of a round, and of a turn within it."""
 
@@ -13,11 +16,12 @@ Turn = tuple[int, int]
 @dataclass(frozen=True, slots=True)
 class Quantity:
     """Something that is measured, with its unit. For most quantities a lower value is better, such as seconds or
-    megabytes."""
+    megabytes. `aim` is the highest cost that today's version may have, as a share of the cost in `AIMS_AGAINST`."""
 
     name: str
     unit: str
     more_is_better: bool = False
+    aim: float = 1.0
 
 
 class NotMeasured(Exception):

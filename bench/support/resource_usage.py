@@ -6,6 +6,7 @@ It only needs the platform's state folder, so it also works for platforms of old
 from __future__ import annotations
 
 from contextlib import suppress
+from pathlib import Path
 
 import psutil  # type: ignore[import-untyped]
 
@@ -33,9 +34,21 @@ def cpu_seconds(process: psutil.Process) -> float:
 def memory(state: State) -> float:
     """Return how many megabytes of memory all processes of the platform use. On Linux, memory that they share is
     counted once."""
+    return sum(map(_megabytes, processes(state)))
+
+
+def own_memory(state: State) -> float:
+    """Return the same for the Python processes: all but the database and the broker."""
     used = 0.0
     for process in processes(state):
         with suppress(psutil.NoSuchProcess):
-            info = process.memory_full_info()
-            used += getattr(info, "pss", info.uss)
-    return used / 1e6
+            if Path(process.exe()).name.startswith("python"):
+                used += _megabytes(process)
+    return used
+
+
+def _megabytes(process: psutil.Process) -> float:
+    with suppress(psutil.NoSuchProcess):
+        info = process.memory_full_info()
+        return float(getattr(info, "pss", info.uss)) / 1e6
+    return 0.0
