@@ -6,7 +6,7 @@ from __future__ import annotations
 import asyncio
 import re
 from collections.abc import AsyncIterator, Callable, Sequence
-from typing import Annotated, Any, Final
+from typing import Annotated, Any, Final, NamedTuple
 from urllib.parse import urlencode
 
 from fastapi import Depends, Query
@@ -44,6 +44,18 @@ ENDED: Final = ("approved", "refused", "not_accepted", "withdrawn", "lapsed")
 DUE: Final = ("running", "due_soon", "overdue", "escalated", "stopped", "none")
 ASSIGNED: Final = ("me", "nobody", "colleague")
 SORTS: Final = ("filed", "limit")
+
+
+class _FilterChoices(NamedTuple):
+    """The codes that the menus of the search form offer."""
+
+    open: Sequence[str] = OPEN
+    ended: Sequence[str] = ENDED
+    due: Sequence[str] = DUE
+    assigned: Sequence[str] = ASSIGNED
+    channel: Sequence[str] = CHANNELS
+    sort: Sequence[str] = SORTS
+
 
 FILTERS: Final = (
     *("q", "status", "item", "department", "region", "channel", "handler", "assigned", "due", "from", "until", "sort"),
@@ -135,8 +147,6 @@ async def _show_by_state(page: Page, ready_page: int) -> Response:
         done=done | {"groups": _group_done(done, waiting)},
         external=own.get("external"),
         next_ready_page=ready_page + 1 if own.get("has_more_ready") else None,
-        asked={},
-        faults={},
         **_choices(page),
     )
 
@@ -185,14 +195,7 @@ def _choices(page: Page) -> dict[str, Any]:
     return {
         "is_staff": is_staff(page),
         "may_export": not _is_own(page) and (actor.has_role("officer") or actor.has_role("operator")),
-        "choices": {
-            "open": OPEN,
-            "ended": ENDED,
-            "due": DUE,
-            "assigned": ASSIGNED,
-            "channel": CHANNELS,
-            "sort": SORTS,
-        },
+        "choices": _FilterChoices(),
     }
 
 
