@@ -15,10 +15,10 @@ from tests.support.repository import ROOT
 CALLS = {
     "filing": {"gateway": 580, "services": 1660},
     "home page": {"gateway": 2160, "services": 865},
-    "worklist": {"gateway": 2280, "services": 1210},
+    "worklist": {"gateway": 2050, "services": 1210},
     "officer's case page": {"gateway": 5750, "services": 3600},
-    "citizen's case page": {"gateway": 5030, "services": 1100},
-    "citizen's case page with news": {"gateway": 5070, "services": 1230},
+    "citizen's case page": {"gateway": 4380, "services": 1100},
+    "citizen's case page with news": {"gateway": 4410, "services": 1230},
 }
 TOLERANCE = 0.1
 """It also holds downwards, so that a gain is written down and cannot be lost again unnoticed."""
