@@ -18,7 +18,7 @@ from chassis.observability import dependency_health
 from cli.local.fakes import certificate_authority, pdf_signing, seal_service
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_with
-from gateway.official_seals import http_service, worker
+from gateway.official_seals import http_service, unsealed_pdf, worker
 from gateway.official_seals.documents import OFD, UNSEALED_PART
 from gateway.official_seals.service import NoAnswer, Sealed
 from gateway.official_seals.worker import Sealer
@@ -391,7 +391,7 @@ def test_an_asynchronous_service_gets_the_same_document_on_retry(city, monkeypat
     assert seal.identifier == f"seal-{seal.id}"
     unsealed = city.store.read(seal.id, UNSEALED_PART)
     # a later release would make another document
-    monkeypatch.setattr(worker, "render_result", None)
+    monkeypatch.setattr(unsealed_pdf, "render_result", None)
     city.later += timedelta(seconds=10)
     city.seal()
     assert city.sealed(number).startswith(unsealed)
