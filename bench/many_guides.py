@@ -199,9 +199,9 @@ def _cpu_in_turns(*loads: tuple[Platform, Callable[[], Request]]) -> list[float]
     spent: list[list[float]] = [[] for _ in loads]
     for _ in range(1 + ROUNDS):
         for (platform, make), rounds in zip(loads, spent, strict=True):
-            before = _serving_cpu(platform)
+            before = serving_cpu(platform)
             _send(platform, make, REQUESTS)
-            rounds.append((_serving_cpu(platform) - before) * 1000 / REQUESTS)
+            rounds.append((serving_cpu(platform) - before) * 1000 / REQUESTS)
     # the first round warms up
     return [statistics.mean(rounds[1:]) for rounds in spent]
 
@@ -253,7 +253,7 @@ def _total(platform: Platform, **filters: str) -> int:
     return int(_CLIENT.get(url, params=filters | {"limit": "1"}).json().get("total", 0))
 
 
-def _serving_cpu(platform: Platform) -> float:
+def serving_cpu(platform: Platform) -> float:
     spent = cpu_by_process(platform)
     return sum(seconds for name, seconds in spent.items() if _SERVING.fullmatch(name))
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from bench.citizen_pages import read, sign_in
-from bench.filing_cost import cpu_by_process
+from bench.many_guides import serving_cpu
 from bench.support.http_load import Connection, Request
 from cli.local.platform import Platform
 
@@ -21,7 +21,7 @@ _IDLE_SECONDS: Final = 2
 
 @dataclass(frozen=True, slots=True)
 class Observed:
-    """Seconds: of the work, of the platform's CPU meanwhile, and of a mean home page beside it and without it."""
+    """Seconds: of the work, of CPU time for it, and of a mean home page beside it and without it."""
 
     work: float
     cpu: float
@@ -47,15 +47,13 @@ class Bystander:
 
     def observe(self, work: Callable[[], object]) -> Observed:
         before = self._read_idle()
-        used = self._sum_cpu()
+        # the handling of events is left out, because it lags behind, and would count for long work only
+        used = serving_cpu(self._platform)
         begun = time.perf_counter()
         busy = asyncio.run(self._read_beside(work))
         seconds = time.perf_counter() - begun
-        cpu = self._sum_cpu() - used
+        cpu = serving_cpu(self._platform) - used
         return Observed(seconds, cpu, statistics.mean(busy), statistics.mean(before + self._read_idle()))
-
-    def _sum_cpu(self) -> float:
-        return sum(cpu_by_process(self._platform).values())
 
     def _read_idle(self) -> list[float]:
         return asyncio.run(self._read_beside(lambda: time.sleep(_IDLE_SECONDS)))
