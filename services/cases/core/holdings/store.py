@@ -18,9 +18,11 @@ from services.cases.rules.workflow.states import OPEN
 WAS_REFUSED: Final = """(
     cases.decision IS NOT DISTINCT FROM 'refused' OR cases.status = 'not_accepted' OR cases.reopened_at IS NOT NULL
     OR cases.status IN ('withdrawn', 'lapsed') AND cases.asked_at IS NOT NULL
-    OR EXISTS (SELECT FROM case_history WHERE number = cases.number AND event = 'case.result-revoked')
+    OR EXISTS (SELECT FROM case_history WHERE number = cases.number AND event = 'case.result-revoked' OFFSET 0)
 )"""
-"""A condition in SQL. Giving a case up after a request for a correction counts, because it forestalls a refusal."""
+"""A condition in SQL. Giving a case up after a request for a correction counts, because it forestalls a refusal.
+
+Without `OFFSET 0`, PostgreSQL may read the history of all cases into a hash table."""
 
 _GRANTED_AT: Final = """coalesce(
     (SELECT max(at) FROM case_history h WHERE h.number = cases.number AND event = 'case.approved'),
