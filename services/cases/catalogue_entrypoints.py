@@ -95,7 +95,7 @@ class CatalogueEntrypoints(CasesBase):
             # not from memory, because another replica may just have saved the choice
             readiness["verified_identity"] = city_store.load_newest(tx.session).verified_identity
             readiness["has_seals"] = tx.has_seals
-            readiness["materials_to_link"] = count_waiting(tx.session)
+            readiness["materials_to_link"] = count_waiting(tx)
             return readiness
 
     @rpc

@@ -28,7 +28,7 @@ from services.cases.item_editing.linking.family_rows import (
     load_services,
     name_type,
 )
-from services.cases.item_editing.linking.queries import decides_for_city, require_may_link
+from services.cases.item_editing.linking.queries import decides_for_city, list_foreign_items, require_may_link
 from services.cases.item_editing.signing_exemptions import can_confirm_families
 from services.cases.rules.validation import field_error
 
@@ -38,7 +38,7 @@ _MAX_MEMBERS: Final = 40
 
 def load_own_services(tx: Transaction) -> list[Service]:
     require_may_link(tx.actor)
-    services = load_services(tx.session)
+    services = load_services(tx.session, list_foreign_items(tx))
     if decides_for_city(tx.actor):
         return services
     return [service for service in services if is_competent(tx.actor, service.department, service.region, service.code)]

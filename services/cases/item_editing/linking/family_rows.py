@@ -34,7 +34,7 @@ _SOURCES: Final = text(
         code json, name json, main_item json, department json, region json, regions json, situations json,
         result json, parts json, form json, applicant json, generated json
     )
-    WHERE source IS NOT NULL AND NOT content ? 'withdrawn'
+    WHERE v.code <> ALL (CAST(:skipped AS text[])) AND source IS NOT NULL AND NOT content ? 'withdrawn'
     ORDER BY v.code
     """
 )
@@ -133,13 +133,15 @@ class FamilyRow:
         return short_hash(self.state, repr(self.link), self.new_type, first.department, first.name, *first.situations)
 
 
-def load_services(session: Session) -> list[Service]:
+def load_services(session: Session, skipped: Sequence[str] = ()) -> list[Service]:
     services = []
-    for row in sliced(session.execute(_SOURCES).all()):
+    for row in sliced(session.execute(_SOURCES, {"skipped": list(skipped)}).all()):
         source = split_by_region({key: value for key, value in row.source.items() if value is not None}).get(row.code)
         if source and takes_family(source):
             service = read_service(source, row.result or {})
-            services.append(replace(service, counts_invoices=counts_invoices(row.counting or {})))
+            if row.counting:
+                service = replace(service, counts_invoices=counts_invoices(row.counting))
+            services.append(service)
     return services
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -28,7 +28,8 @@ _SOURCES: Final = text(
         code json, name json, main_item json, department json, region json, regions json, audience json,
         situations json, documents json
     )
-    WHERE CASE WHEN coalesce(written.documents, written.regions) IS NOT NULL THEN NOT content ? 'withdrawn' END
+    WHERE v.code <> ALL (CAST(:skipped AS text[]))
+        AND CASE WHEN coalesce(written.documents, written.regions) IS NOT NULL THEN NOT content ? 'withdrawn' END
     ORDER BY v.code
     """
 )
@@ -59,9 +60,9 @@ def _read_meaning(document: Document) -> Meaning:
     return Meaning(link, document.is_own_id, document.own_in, document.is_representative_id)
 
 
-def load_materials(session: Session) -> list[Material]:
+def load_materials(session: Session, skipped: Sequence[str] = ()) -> list[Material]:
     materials: list[Material] = []
-    for row in sliced(session.execute(_SOURCES).all()):
+    for row in sliced(session.execute(_SOURCES, {"skipped": list(skipped)}).all()):
         source = {key: value for key, value in row.source.items() if value is not None}
         published = {document.code: document for document in map(Document.of, row.typed)}
         materials += list_materials(split_by_region(source).get(row.code, {}), published)

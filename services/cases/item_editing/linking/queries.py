@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
-from typing import Final
+from typing import Final, NamedTuple
+from weakref import WeakKeyDictionary
 
-from chassis.db.database import Session
 from chassis.domain.responses.document_links import LinkDetail, LinkedService, LinkGroup, LinkList, LinkPart, LinkRow
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.regions import is_competent
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Links, normalize
+from services.cases.catalogue.store import get_revision
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access
 from services.cases.item_editing.linking.materials import Material, list_outdated_items, load_materials
@@ -26,6 +28,15 @@ _ROWS_PER_GROUP: Final = 100
 _SERVICES_IN_LIST: Final = 10
 
 
+class _Waiting(NamedTuple):
+    revision: int
+    links: Links
+    materials: int
+
+
+_WAITING: Final[WeakKeyDictionary[Catalogue, _Waiting]] = WeakKeyDictionary()
+
+
 def decides_for_city(actor: Actor) -> bool:
     return actor.has_role("operator") and not actor.is_for_another
 
@@ -35,9 +46,18 @@ def require_may_link(actor: Actor) -> None:
         raise NotPermitted("link_documents")
 
 
+def list_foreign_items(tx: Transaction) -> list[str]:
+    """Return the items of other departments, whose sources need not be read. The catalogue in memory may lack the
+    newest items, so callers still check whose each source is."""
+    if decides_for_city(tx.actor):
+        return []
+    items = tx.catalogue.all()
+    return [item.code for item in items if not is_competent(tx.actor, item.department, item.region, item.code)]
+
+
 def load_own_materials(tx: Transaction) -> list[Material]:
     require_may_link(tx.actor)
-    materials = load_materials(tx.session)
+    materials = load_materials(tx.session, list_foreign_items(tx))
     if decides_for_city(tx.actor):
         return materials
     return [
@@ -79,11 +99,21 @@ def get_link(tx: Transaction, row_id: str) -> LinkDetail:
     return {"row": _row_view(tx.actor, row, len(row.materials)), "types": _type_names(store.load(tx.session))}
 
 
-def count_waiting(session: Session) -> int:
-    """Return how many materials have a sure proposal, or a link that is not published yet."""
-    links = store.load(session)
-    rows = list_rows(load_materials(session), links)
-    return sum(row.state == "sure" or material.is_outdated(links) for row in rows for material in row.materials)
+def count_waiting(tx: Transaction) -> int:
+    """Return how many materials have a sure proposal, or a link that is not published yet.
+
+    Operators see this whenever they begin, and it takes all sources. So it is counted again only after a change.
+    """
+    # The revision is read first, so that a publication during the count is counted again next time.
+    revision = get_revision(tx.session)
+    links = store.load(tx.session)
+    known = _WAITING.get(tx.catalogue)
+    if known is not None and known.revision == revision and known.links == links:
+        return known.materials
+    rows = list_rows(load_materials(tx.session), links)
+    count = sum(row.state == "sure" or material.is_outdated(links) for row in rows for material in row.materials)
+    _WAITING[tx.catalogue] = _Waiting(revision, links, count)
+    return count
 
 
 def _paginate(rows: list[Row]) -> list[dict[str, list[Row]]]:

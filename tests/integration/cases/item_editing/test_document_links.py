@@ -14,7 +14,7 @@ from services.cases.catalogue import cache
 from services.cases.catalogue.links import model
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
-from services.cases.item_editing.linking import commands
+from services.cases.item_editing.linking import commands, family_rows, materials
 from tests.support.cases.linking import COMPANY, OPERATOR, PERSON, SUPERVISOR, LinkDriver, guide
 from tests.support.cases.signing_rules import no_rules_left, set_rule  # noqa: F401
 from tests.support.checks.sql_counter import counting
@@ -405,3 +405,27 @@ def test_under_a_signing_rule_only_a_signer_changes_what_an_automatic_service_ta
     assert city.document("hive")["is_own_id"]
     taken_back = {"take_back": city.row("confirmed", "蜂农证", supervisor)}
     assert pages.post("/department/document-links", data=taken_back, headers=HEADERS).status_code == 409
+
+
+def test_a_supervisors_pages_read_no_sources_of_other_departments(city, monkeypatch):
+    read = []
+    for module in (materials, family_rows):
+        split = module.split_by_region
+        monkeypatch.setattr(module, "split_by_region", lambda source, split=split: read.append(source) or split(source))
+    city.call("list_document_links", "sure", actor=SUPERVISOR)
+    city.call("list_families", "sure", actor=SUPERVISOR)
+    assert {source["department"] for source in read} == {"agriculture"}
+
+
+def test_waiting_materials_are_counted_again_only_after_a_change(city):
+    def count():
+        with counting(city.database) as statements:
+            waiting = city.call("get_catalogue_readiness", actor=OPERATOR)["materials_to_link"]
+        return waiting, any("json_to_record(source)" in statement for statement in statements)
+
+    waiting, _ = count()
+    assert count() == (waiting, False)
+    city.call("confirm_document_links", [city.row("sure", "营业执照")], actor=OPERATOR)
+    assert count() == (waiting, True)
+    commands.publish_all(city.database)
+    assert count() == (waiting - 2, True)
