@@ -41,7 +41,7 @@ class Concern:
 
 def choose_concerns(report: Report) -> list[Concern]:
     translate = report.translate
-    candidates = [concern for row in report.list_departments() for concern in _describe_department(row, report)]
+    candidates = [concern for row in report.departments for concern in _describe_department(row, report)]
     # a newer `cases` may find what this gateway has no words for
     findings = [finding for finding in report.cases["findings"] if f"finding.{name_kind(finding)}" in translate]
     candidates += [_describe_finding(finding, report) for finding in findings]

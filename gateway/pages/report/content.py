@@ -126,7 +126,7 @@ def write_content(report: Report, zone: ZoneInfo) -> Content:
     translate = report.translate
     months = list(report.history)
     total = report.total
-    groups = {"department": report.list_departments(), "region": report.list_regions()}
+    groups = {"department": report.departments, "region": report.list_regions()}
     # a region's own services alone would repeat the total
     if len(groups["region"]) == 1 and not groups["region"][0].region:
         groups["region"] = []

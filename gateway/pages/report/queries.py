@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import cached_property
 from typing import Final
 from zoneinfo import ZoneInfo
 
@@ -46,7 +47,7 @@ class Row:
     region: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Report:
     """`ratings` is None if `rating` has not responded. `this_month` is the month of today."""
 
@@ -76,12 +77,12 @@ class Report:
             return self.translate("public-figures.any-region")
         return self.translate.pick(self.cases["region_name"]) or self.translate.word("region", region)
 
-    @property
+    @cached_property
     def total(self) -> Row:
         row = self._join(self.translate("figures.total"), self.cases["total"], lambda month: month["total"])
         return replace(row, current=replace(row.current, is_total=True), previous=replace(row.previous, is_total=True))
 
-    @property
+    @cached_property
     def columns(self) -> tuple[Figure, ...]:
         """Where no site reports cases, a zero would say that nobody has applied on one."""
         total = self.cases["total"]
@@ -89,7 +90,7 @@ class Report:
             return (*SHOWN, EXTERNAL)
         return SHOWN
 
-    @property
+    @cached_property
     def history(self) -> dict[str, MonthFigures]:
         """The totals of the twelve months up to the report's, the oldest first."""
         months = {}
@@ -114,7 +115,8 @@ class Report:
     def _label_pending(self, month: str) -> str | None:
         return self.translate("report.pending") if self.awaits_ratings(month) else None
 
-    def list_departments(self) -> list[Row]:
+    @cached_property
+    def departments(self) -> list[Row]:
         rows = [
             self._join_department(row["department"], self._name_department(row), row)
             for row in self.cases["departments"]

@@ -35,7 +35,7 @@ async def to_xlsx(report: Report, zone: ZoneInfo) -> bytes:
     ]
     return await workbook(
         Sheet(headings, concerns, translate("report.attention")),
-        _make_sheet(report, "department", report.list_departments()),
+        _make_sheet(report, "department", report.departments),
         _make_sheet(report, "region", report.list_regions()),
         Sheet([content.title, translate("figures.definitions")], notes, translate("figures.definitions")),
         # last, because programs that read the workbook may count on the positions of the others

@@ -215,6 +215,86 @@ CREATE FUNCTION township_of_case(text) RETURNS text
     LANGUAGE sql STABLE COST 1 PARALLEL SAFE
     AS $_$ SELECT left(region, 9) FROM cases WHERE number = $1 AND is_for_township AND length(region) > 6 $_$;
 
+CREATE FUNCTION update_decision_totals() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+                CASE TG_OP
+                    WHEN 'INSERT' THEN INSERT INTO decision_totals AS known (department, month, region, days, kept, count)
+            SELECT coalesce(department, ''), month, region, days, kept, sum(count) FROM (SELECT department, region, days, kept, month AS month, count AS count FROM added) AS changes
+            GROUP BY month, region, days, kept, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, days, kept
+            ON CONFLICT (department, month, region, days, kept) DO UPDATE SET count = known.count + excluded.count;
+                    WHEN 'UPDATE' THEN INSERT INTO decision_totals AS known (department, month, region, days, kept, count)
+            SELECT coalesce(department, ''), month, region, days, kept, sum(count) FROM (SELECT department, region, days, kept, month AS month, count AS count FROM added UNION ALL SELECT department, region, days, kept, month AS month, -count AS count FROM removed) AS changes
+            GROUP BY month, region, days, kept, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, days, kept
+            ON CONFLICT (department, month, region, days, kept) DO UPDATE SET count = known.count + excluded.count;
+                    ELSE INSERT INTO decision_totals AS known (department, month, region, days, kept, count)
+            SELECT coalesce(department, ''), month, region, days, kept, sum(count) FROM (SELECT department, region, days, kept, month AS month, -count AS count FROM removed) AS changes
+            GROUP BY month, region, days, kept, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, days, kept
+            ON CONFLICT (department, month, region, days, kept) DO UPDATE SET count = known.count + excluded.count;
+                END CASE;
+                RETURN NULL;
+            END $$;
+
+CREATE FUNCTION update_document_totals() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+                CASE TG_OP
+                    WHEN 'INSERT' THEN INSERT INTO document_totals AS known (department, month, region, outcome, count)
+            SELECT coalesce(department, ''), month, region, outcome, sum(count) FROM (SELECT department, region, outcome, month AS month, count AS count FROM added) AS changes
+            GROUP BY month, region, outcome, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, outcome
+            ON CONFLICT (department, month, region, outcome) DO UPDATE SET count = known.count + excluded.count;
+                    WHEN 'UPDATE' THEN INSERT INTO document_totals AS known (department, month, region, outcome, count)
+            SELECT coalesce(department, ''), month, region, outcome, sum(count) FROM (SELECT department, region, outcome, month AS month, count AS count FROM added UNION ALL SELECT department, region, outcome, month AS month, -count AS count FROM removed) AS changes
+            GROUP BY month, region, outcome, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, outcome
+            ON CONFLICT (department, month, region, outcome) DO UPDATE SET count = known.count + excluded.count;
+                    ELSE INSERT INTO document_totals AS known (department, month, region, outcome, count)
+            SELECT coalesce(department, ''), month, region, outcome, sum(count) FROM (SELECT department, region, outcome, month AS month, -count AS count FROM removed) AS changes
+            GROUP BY month, region, outcome, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, outcome
+            ON CONFLICT (department, month, region, outcome) DO UPDATE SET count = known.count + excluded.count;
+                END CASE;
+                RETURN NULL;
+            END $$;
+
+CREATE FUNCTION update_event_totals() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+                CASE TG_OP
+                    WHEN 'INSERT' THEN INSERT INTO event_totals AS known (department, month, region, event, channel, count)
+            SELECT coalesce(department, ''), month, region, event, channel, sum(count) FROM (SELECT department, region, event, channel, month AS month, count AS count FROM added) AS changes
+            GROUP BY month, region, event, channel, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, event, channel
+            ON CONFLICT (department, month, region, event, channel) DO UPDATE SET count = known.count + excluded.count;
+                    WHEN 'UPDATE' THEN INSERT INTO event_totals AS known (department, month, region, event, channel, count)
+            SELECT coalesce(department, ''), month, region, event, channel, sum(count) FROM (SELECT department, region, event, channel, month AS month, count AS count FROM added UNION ALL SELECT department, region, event, channel, month AS month, -count AS count FROM removed) AS changes
+            GROUP BY month, region, event, channel, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, event, channel
+            ON CONFLICT (department, month, region, event, channel) DO UPDATE SET count = known.count + excluded.count;
+                    ELSE INSERT INTO event_totals AS known (department, month, region, event, channel, count)
+            SELECT coalesce(department, ''), month, region, event, channel, sum(count) FROM (SELECT department, region, event, channel, month AS month, -count AS count FROM removed) AS changes
+            GROUP BY month, region, event, channel, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, event, channel
+            ON CONFLICT (department, month, region, event, channel) DO UPDATE SET count = known.count + excluded.count;
+                END CASE;
+                RETURN NULL;
+            END $$;
+
+CREATE FUNCTION update_external_totals() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+                CASE TG_OP
+                    WHEN 'INSERT' THEN INSERT INTO external_totals AS known (department, month, region, count)
+            SELECT coalesce(department, ''), month, region, sum(count) FROM (SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, 1 AS count FROM added) AS changes
+            GROUP BY month, region, department HAVING sum(count) <> 0 ORDER BY 1, month, region
+            ON CONFLICT (department, month, region) DO UPDATE SET count = known.count + excluded.count;
+                    WHEN 'UPDATE' THEN INSERT INTO external_totals AS known (department, month, region, count)
+            SELECT coalesce(department, ''), month, region, sum(count) FROM (SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, 1 AS count FROM added UNION ALL SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, -1 AS count FROM removed) AS changes
+            GROUP BY month, region, department HAVING sum(count) <> 0 ORDER BY 1, month, region
+            ON CONFLICT (department, month, region) DO UPDATE SET count = known.count + excluded.count;
+                    ELSE INSERT INTO external_totals AS known (department, month, region, count)
+            SELECT coalesce(department, ''), month, region, sum(count) FROM (SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, -1 AS count FROM removed) AS changes
+            GROUP BY month, region, department HAVING sum(count) <> 0 ORDER BY 1, month, region
+            ON CONFLICT (department, month, region) DO UPDATE SET count = known.count + excluded.count;
+                END CASE;
+                RETURN NULL;
+            END $$;
+
 CREATE FUNCTION wake() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify(TG_TABLE_NAME, ''); RETURN NULL; END $$;
@@ -669,6 +749,15 @@ CREATE TABLE decision_grounds (
     content bytea NOT NULL
 );
 
+CREATE TABLE decision_totals (
+    department text NOT NULL,
+    month date NOT NULL,
+    region text NOT NULL,
+    days smallint NOT NULL,
+    kept smallint NOT NULL,
+    count integer NOT NULL
+);
+
 CREATE TABLE declaration_checks (
     number text NOT NULL,
     applicant text NOT NULL,
@@ -737,6 +826,14 @@ CREATE TABLE document_outcomes (
     outcome text NOT NULL
 );
 
+CREATE TABLE document_totals (
+    department text NOT NULL,
+    month date NOT NULL,
+    region text NOT NULL,
+    outcome text NOT NULL,
+    count integer NOT NULL
+);
+
 CREATE TABLE document_type_sources (
     type text NOT NULL,
     national_code text,
@@ -803,6 +900,15 @@ CREATE TABLE event_counts (
     item text NOT NULL,
     channel text NOT NULL,
     event text NOT NULL,
+    count integer NOT NULL
+);
+
+CREATE TABLE event_totals (
+    department text NOT NULL,
+    month date NOT NULL,
+    region text NOT NULL,
+    event text NOT NULL,
+    channel text NOT NULL,
     count integer NOT NULL
 );
 
@@ -892,6 +998,13 @@ CREATE TABLE external_cases (
     reviewer text,
     sequence integer NOT NULL,
     content bytea NOT NULL
+);
+
+CREATE TABLE external_totals (
+    department text NOT NULL,
+    month date NOT NULL,
+    region text NOT NULL,
+    count integer NOT NULL
 );
 
 CREATE TABLE fairness_counted (
@@ -1891,7 +2004,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0191');
+INSERT INTO alembic_version VALUES ('0192');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2062,6 +2175,9 @@ ALTER TABLE ONLY decision_counts
 ALTER TABLE ONLY decision_grounds
     ADD CONSTRAINT decision_grounds_pkey PRIMARY KEY (result);
 
+ALTER TABLE ONLY decision_totals
+    ADD CONSTRAINT decision_totals_pkey PRIMARY KEY (department, month, region, days, kept);
+
 ALTER TABLE ONLY declaration_checks
     ADD CONSTRAINT declaration_checks_pkey PRIMARY KEY (number);
 
@@ -2082,6 +2198,9 @@ ALTER TABLE ONLY document_links
 
 ALTER TABLE ONLY document_outcomes
     ADD CONSTRAINT document_outcomes_pkey PRIMARY KEY (number, document);
+
+ALTER TABLE ONLY document_totals
+    ADD CONSTRAINT document_totals_pkey PRIMARY KEY (department, month, region, outcome);
 
 ALTER TABLE ONLY document_type_sources
     ADD CONSTRAINT document_type_sources_pkey PRIMARY KEY (type);
@@ -2107,6 +2226,9 @@ ALTER TABLE ONLY erasures
 ALTER TABLE ONLY event_counts
     ADD CONSTRAINT event_counts_pkey PRIMARY KEY (department, month, region, item, channel, event) INCLUDE (count);
 
+ALTER TABLE ONLY event_totals
+    ADD CONSTRAINT event_totals_pkey PRIMARY KEY (department, month, region, event, channel);
+
 ALTER TABLE ONLY evidence_checks
     ADD CONSTRAINT evidence_checks_pkey PRIMARY KEY (id);
 
@@ -2127,6 +2249,9 @@ ALTER TABLE ONLY external_cases
 
 ALTER TABLE ONLY external_cases
     ADD CONSTRAINT external_cases_pkey PRIMARY KEY (number);
+
+ALTER TABLE ONLY external_totals
+    ADD CONSTRAINT external_totals_pkey PRIMARY KEY (department, month, region);
 
 ALTER TABLE ONLY fairness_counted
     ADD CONSTRAINT fairness_counted_pkey PRIMARY KEY (id);
@@ -2544,11 +2669,15 @@ CREATE INDEX counted_answers_unread ON counted_answers USING btree (number) WHER
 
 CREATE INDEX decision_counts_by_month ON decision_counts USING btree (month);
 
+CREATE INDEX decision_totals_by_month ON decision_totals USING btree (month);
+
 CREATE INDEX declaration_checks_open ON declaration_checks USING btree (department, due_on, number) WHERE (outcome IS NULL);
 
 CREATE INDEX declaration_checks_untrue ON declaration_checks USING btree (applicant, checked_at) WHERE (outcome = 'untrue'::text);
 
 CREATE INDEX document_figures_by_month ON document_figures USING btree (month);
+
+CREATE INDEX document_totals_by_month ON document_totals USING btree (month);
 
 CREATE INDEX drafts_of_applicant ON drafts USING btree (applicant, updated_at);
 
@@ -2557,6 +2686,8 @@ CREATE UNIQUE INDEX erasures_of_case ON erasures USING btree (number, target) WH
 CREATE INDEX erasures_waiting ON erasures USING btree (number) WHERE (status = ANY (ARRAY['proposed'::text, 'asked'::text]));
 
 CREATE INDEX event_counts_by_month ON event_counts USING btree (month);
+
+CREATE INDEX event_totals_by_month ON event_totals USING btree (month);
 
 CREATE INDEX evidence_asked ON evidence USING btree (source, asked_at) INCLUDE (paper, item, status, was_late, answered_at) WHERE ((asked_at IS NOT NULL) AND (origin IS NULL));
 
@@ -2576,9 +2707,9 @@ CREATE INDEX evidence_waiting ON evidence USING btree (source_kind, source, due_
 
 CREATE INDEX external_cases_awaited ON external_cases USING btree (applicant, changed_at, number) WHERE (status = ANY (ARRAY['correction_requested'::text, 'provisionally_accepted'::text]));
 
-CREATE INDEX external_cases_by_time ON external_cases USING btree (submitted_at) INCLUDE (department, region);
-
 CREATE INDEX external_cases_of_applicant ON external_cases USING btree (applicant, changed_at, number);
+
+CREATE INDEX external_totals_by_month ON external_totals USING btree (month);
 
 CREATE INDEX finding_figures_by_month ON finding_figures USING btree (month);
 
@@ -2737,6 +2868,30 @@ CREATE TRIGGER note_handovers AFTER INSERT ON successors FOR EACH STATEMENT EXEC
 CREATE TRIGGER outbox_inserted AFTER INSERT ON outbox FOR EACH STATEMENT EXECUTE FUNCTION notify_outbox();
 
 CREATE TRIGGER reindex_holder AFTER UPDATE OF form, form_revision ON cases FOR EACH ROW WHEN ((((new.form IS NOT NULL) AND (old.form IS DISTINCT FROM new.form)) OR (old.form_revision <> new.form_revision))) EXECUTE FUNCTION reindex_holder();
+
+CREATE TRIGGER total_deleted AFTER DELETE ON decision_counts REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION update_decision_totals();
+
+CREATE TRIGGER total_deleted AFTER DELETE ON document_figures REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION update_document_totals();
+
+CREATE TRIGGER total_deleted AFTER DELETE ON event_counts REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION update_event_totals();
+
+CREATE TRIGGER total_deleted AFTER DELETE ON external_cases REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION update_external_totals();
+
+CREATE TRIGGER total_inserted AFTER INSERT ON decision_counts REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_decision_totals();
+
+CREATE TRIGGER total_inserted AFTER INSERT ON document_figures REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_document_totals();
+
+CREATE TRIGGER total_inserted AFTER INSERT ON event_counts REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_event_totals();
+
+CREATE TRIGGER total_inserted AFTER INSERT ON external_cases REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_external_totals();
+
+CREATE TRIGGER total_updated AFTER UPDATE ON decision_counts REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_decision_totals();
+
+CREATE TRIGGER total_updated AFTER UPDATE ON document_figures REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_document_totals();
+
+CREATE TRIGGER total_updated AFTER UPDATE ON event_counts REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_event_totals();
+
+CREATE TRIGGER total_updated AFTER UPDATE ON external_cases REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_external_totals();
 
 CREATE TRIGGER wake AFTER UPDATE ON catalogue_revision FOR EACH STATEMENT EXECUTE FUNCTION wake();
 

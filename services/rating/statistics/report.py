@@ -41,7 +41,7 @@ def get_rating_report(tx: Transaction, month: str, region: str | None = None) ->
 
 
 def _load_month(tx: Transaction, month: date, region: str | None, hiding: Suppression) -> MonthRatings:
-    groups = store.load_statistics(tx.session, month, month, {"region": region})
+    groups = store.load_month(tx.session, month, region)
     (total,) = groups[store.TOTAL]
     return {
         "month": f"{month:%Y-%m}",

@@ -59,6 +59,13 @@ _STATISTICS = text(
     GROUP BY GROUPING SETS ({_SETS}) ORDER BY {_LISTED}
     """  # noqa: S608 - the names are our own
 )
+_OF_MONTH = text(
+    f"""
+    SELECT GROUPING(department, region) AS missing, department, region, hall, {_SUMS} FROM figures
+    WHERE month = :month AND starts_with(region, :area) GROUP BY GROUPING SETS ((), (department), (region, hall))
+    """  # noqa: S608 - the names are our own
+)
+_GROUPS_OF_MONTH: Final = {0b11: TOTAL, 0b01: "departments", 0b10: REGION_HALLS}
 _MONTHS = text(
     f"SELECT month, {_SUMS} FROM figures"  # noqa: S608 - the names are our own
     " WHERE month BETWEEN :since AND :until AND starts_with(region, :area) GROUP BY month"
@@ -88,6 +95,14 @@ def load_statistics(
     values = {name: chosen.get(name) for name in COLUMNS} | {"area": code_prefix(chosen.get("region") or "")}
     for row in session.execute(_STATISTICS, {**values, "since": since, "until": until}):
         rows[_GROUP_OF[row.missing]].append(row._asdict())
+    return rows
+
+
+def load_month(session: Session, month: date, region: str | None) -> dict[str, list[Counts]]:
+    """Return only a month's total, departments and `REGION_HALLS`, which is much cheaper than all lists."""
+    rows: dict[str, list[Counts]] = {name: [] for name in _GROUPS_OF_MONTH.values()}
+    for row in session.execute(_OF_MONTH, {"month": month, "area": code_prefix(region or "")}):
+        rows[_GROUPS_OF_MONTH[row.missing]].append(row._asdict())
     return rows
 
 

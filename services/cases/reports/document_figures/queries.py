@@ -18,8 +18,8 @@ _TOTALS: Final = text(
         sum(count) FILTER (WHERE outcome = 'spared') AS spared,
         sum(count) FILTER (WHERE outcome = 'reused') AS reused,
         sum(count) FILTER (WHERE outcome = 'declared') AS declared
-    FROM document_figures
-    WHERE month BETWEEN to_date(:since, 'YYYY-MM') AND to_date(:until, 'YYYY-MM')
+    FROM document_totals
+    WHERE department <> '' AND month BETWEEN to_date(:since, 'YYYY-MM') AND to_date(:until, 'YYYY-MM')
         AND (CAST(:department AS text) IS NULL OR department = :department)
         AND starts_with(region, :area)
     GROUP BY GROUPING SETS ((), (month), (department))

@@ -11,6 +11,7 @@ from typing import Any, Final, NamedTuple
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from chassis.messaging.event_history import LAST_POSITION
 from onehall.contracts.events import CaseApproved, CaseRefused
 
@@ -43,8 +44,9 @@ class CountedDocument(NamedTuple):
 
 _TRY_LOCK: Final = text("SELECT pg_try_advisory_xact_lock(hashtextextended('document figures', 0))")
 _POSITION: Final = text("SELECT coalesce(max(position), 0) FROM document_figures_counted")
-_BACKLOG: Final = text(
-    f"SELECT ({LAST_POSITION}) - greatest((SELECT position FROM document_figures_counted), dropped) FROM history"  # noqa: S608
+_BACKLOG: Final = Prepared(
+    "uncounted_documents",
+    f"SELECT ({LAST_POSITION}) - greatest((SELECT position FROM document_figures_counted), dropped) FROM history",  # noqa: S608
 )
 _MOVE: Final = text(
     "INSERT INTO document_figures_counted VALUES (true, :position) ON CONFLICT (id) DO UPDATE SET position = :position"
@@ -83,7 +85,7 @@ def lock_position(session: Session) -> int | None:
 
 def is_counting(session: Session) -> bool:
     """Return whether earlier events are being counted again. The newest decisions are missing until then."""
-    return bool(session.execute(_BACKLOG).scalar_one() > _USUAL_BACKLOG)
+    return bool(_BACKLOG.execute(session, {}).scalar_one() > _USUAL_BACKLOG)
 
 
 def save_position(session: Session, position: int) -> None:

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import zlib
 from datetime import date
+from functools import cache
 from typing import Any, Final, NamedTuple
 
-from sqlalchemy import Row, text
+from sqlalchemy import Row
 
 from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging.event_history import after
 from services.cases.rules.workflow.states import OPEN
@@ -49,7 +52,7 @@ _FINDINGS: Final = """
     ), counted AS MATERIALIZED (
         SELECT item, kind, what, version >= newest AS is_after, sum(count)::integer AS count
         FROM finding_figures JOIN newest USING (item)
-        WHERE NOT :by_department AND published_at >= :since AND has_ended
+        WHERE {compares_versions} AND published_at >= :since AND has_ended
             AND month BETWEEN :year_before AND :month{scope} GROUP BY 1, 2, 3, 4
     ), filings AS MATERIALIZED (
         SELECT item, (sum(count) FILTER (WHERE kind IN ('filed', 'counter')))::integer AS filed,
@@ -63,7 +66,7 @@ _FINDINGS: Final = """
             FROM cases WHERE number = ANY (ARRAY(
                 SELECT number FROM findings WHERE department = ANY (filings.departments) AND month = :month{scope}
                 AND kind <> 'filed' AND (kind, item, what) = (found.kind, found.item, found.what)
-                ORDER BY number DESC LIMIT :max_outcomes
+                ORDER BY number DESC LIMIT {max_outcomes}
             )) GROUP BY 1
         ) AS by_outcome
     ) AS outcomes
@@ -119,14 +122,22 @@ def load_findings(
         "most": MAX_FINDINGS,
         "largest": LARGEST_OF_KIND,
         "open": list(OPEN),
-        "max_outcomes": max_outcomes,
-        "by_department": by_department,
         **scope._asdict(),
     }
-    before = {name: _NUMBER.format(month=name, scope=scope.condition) for name in ("month_before", "year_before")}
-    responsible = "department" if by_department else "CAST(NULL AS text)"
-    statement = _FINDINGS.format(scope=scope.condition, responsible=responsible, **before)
-    return list(session.execute(text(statement), values))
+    return list(_prepare(scope.condition, max_outcomes, by_department=by_department).execute(session, values))
+
+
+@cache
+def _prepare(condition: str, max_outcomes: int, *, by_department: bool) -> Prepared:
+    """These choices are no parameters, so that the plan lacks the parts that they switch off."""
+    statement = _FINDINGS.format(
+        scope=condition,
+        responsible="department" if by_department else "CAST(NULL AS text)",
+        compares_versions=not by_department,
+        max_outcomes=max_outcomes,
+        **{name: _NUMBER.format(month=name, scope=condition) for name in ("month_before", "year_before")},
+    )
+    return Prepared(f"findings_{zlib.crc32(statement.encode())}", statement)
 
 
 def change_of(row: Any) -> dict[str, Any] | None:

@@ -7,10 +7,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Final, NamedTuple
 
-from sqlalchemy import text
-
 from chassis.db.database import Session
-from chassis.domain.working_days import LOCAL, add_months, start_of
+from chassis.db.prepared_statements import Prepared
 
 
 @dataclass(slots=True)
@@ -61,26 +59,27 @@ class Sums(NamedTuple):
         )
 
 
+# Triggers keep these tables. Except for external cases, the empty department has the sum of all departments.
 _SUM: Final = """
-    SELECT month, department, region, sum(count), {columns} FROM {table}
-    WHERE month BETWEEN :previous AND :month AND starts_with(region, :area)
-    GROUP BY month, {columns}, GROUPING SETS (department, region, ()) HAVING sum(count) <> 0
+    SELECT month, department, NULL, sum(count), {columns} FROM {table}
+    WHERE department <> '' AND month IN (:previous, :month) AND starts_with(region, :area)
+    GROUP BY month, {columns}, department HAVING sum(count) <> 0
     UNION ALL
-    SELECT month, NULL, NULL, sum(count), {columns} FROM {table}
-    WHERE month >= :first AND month < :previous AND starts_with(region, :area)
-    GROUP BY month, {columns} HAVING sum(count) <> 0
+    SELECT month, NULL, region, sum(count), {columns} FROM {table}
+    WHERE department = '' AND month BETWEEN :first AND :month AND starts_with(region, :area)
+    GROUP BY month, {columns}, ROLLUP (region) HAVING sum(count) <> 0 AND (month >= :previous OR region IS NULL)
 """
-_EVENTS: Final = text(_SUM.format(table="event_counts", columns="event, channel"))
-_DECISIONS: Final = text(_SUM.format(table="decision_counts", columns="days, kept"))
-_DOCUMENTS: Final = text(_SUM.format(table="document_figures", columns="outcome"))
-_EXTERNAL: Final = text(
-    f"""
-    SELECT month, department, region, count(*) FROM (
-        SELECT CAST(date_trunc('month', submitted_at AT TIME ZONE '{LOCAL}') AS date) AS month, department, region
-        FROM external_cases WHERE submitted_at >= :since AND submitted_at < :until AND starts_with(region, :area)
-    ) AS reported
-    GROUP BY month, GROUPING SETS (department, region, ()) HAVING month >= :previous OR GROUPING(department, region) = 3
-    """  # noqa: S608 - the names are our own
+_EVENTS: Final = Prepared("sum_events", _SUM.format(table="event_totals", columns="event, channel"))
+_DECISIONS: Final = Prepared("sum_decisions", _SUM.format(table="decision_totals", columns="days, kept"))
+_DOCUMENTS: Final = Prepared("sum_documents", _SUM.format(table="document_totals", columns="outcome"))
+_EXTERNAL: Final = Prepared(
+    "sum_external_cases",
+    """
+    SELECT month, department, region, sum(count) FROM external_totals
+    WHERE month BETWEEN :first AND :month AND starts_with(region, :area)
+    GROUP BY month, GROUPING SETS (department, region, ())
+    HAVING sum(count) <> 0 AND (month >= :previous OR GROUPING(department, region) = 3)
+    """,
 )
 
 
@@ -90,10 +89,9 @@ def load_sums(session: Session, first: date, previous: date, month: date, area: 
     `area` is the beginning of region codes, and empty for all regions.
     """
     values = {"first": first, "previous": previous, "month": month, "area": area}
-    period = {"since": start_of(first), "until": start_of(add_months(month, 1))}
     return Sums(
-        [EventSum(*row) for row in session.execute(_EVENTS, values)],
-        [DecisionSum(*row) for row in session.execute(_DECISIONS, values)],
-        [DocumentSum(*row) for row in session.execute(_DOCUMENTS, values)],
-        [Sum(*row) for row in session.execute(_EXTERNAL, values | period)],
+        [EventSum(*row) for row in _EVENTS.execute(session, values)],
+        [DecisionSum(*row) for row in _DECISIONS.execute(session, values)],
+        [DocumentSum(*row) for row in _DOCUMENTS.execute(session, values)],
+        [Sum(*row) for row in _EXTERNAL.execute(session, values)],
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from enum import IntFlag
 from typing import Any, Final
@@ -42,12 +42,12 @@ def times_of(decisions: Collection[Any]) -> dict[str, Any]:
 
     Without decisions, all values but the number are None.
     """
-    total = sum(row.count for row in decisions)
-    if not total:
-        return {"decided": 0, "within_promised": None, "within_statutory": None, "median_days": None, "p90_days": None}
-    days: Counter[int] = Counter()
+    days: dict[int, int] = defaultdict(int)
     for row in decisions:
         days[row.days] += row.count
+    total = sum(days.values())
+    if not total:
+        return {"decided": 0, "within_promised": None, "within_statutory": None, "median_days": None, "p90_days": None}
     return {
         "decided": total,
         "within_promised": round_share(count_within(Exceeded.PROMISED, decisions), total),
@@ -65,7 +65,8 @@ def round_share(part: int, total: int) -> float:
 
 def count_within(limit: Exceeded, decisions: Iterable[Any]) -> int:
     """Return how many decisions have not exceeded this time limit."""
-    return sum(row.count for row in decisions if limit not in Exceeded(row.exceeded))
+    flag = limit.value
+    return sum(row.count for row in decisions if not row.exceeded & flag)
 
 
 def percentile(counts: Mapping[int, int], share: int) -> int:

@@ -50,7 +50,9 @@ def get_statistics(
     where = region_for(tx.actor, require_text(region, "/region", 64), "get_statistics")
     area = code_prefix(where) if where else None
     values = {"department": whose, "item": code, "area": area, "since": begin, "until": end}
-    rows, decisions = store.load_events(tx.session, values), store.load_decisions(tx.session, values)
+    rows = store.load_events(tx.session, values)
+    timed = store.load_decisions(tx.session, values)
+    decisions = [row for row in timed if row.item is not None]
     groups = fairness.load(tx.session, values, day_of(tx.now).replace(day=1))
     by_item = [row for row in rows if row.item is not None]
     return {
@@ -65,8 +67,7 @@ def get_statistics(
         "total": counts_of(by_item) | times_of(decisions),
         "months": [{"month": f"{month:%Y-%m}", **counts} for month, counts in _grouped(rows, "month", begin, end)],
         "recent_times": {
-            f"{month:%Y-%m}": times_of([row for row in decisions if row.month == month])
-            for month in {row.month for row in decisions} - {None}
+            f"{month:%Y-%m}": times_of(group) for month, group in _group_by(timed, "month").items() if month
         },
         "regions": [
             {"region": code, "region_name": tx.places.name_of(code), **counts}

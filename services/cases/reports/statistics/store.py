@@ -22,12 +22,14 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from datetime import datetime, timedelta
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
 from typing import Any, Final, NamedTuple
 
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from chassis.messaging.event_history import LAST_POSITION
 from onehall.contracts.successors import HandoverHistory, Successors
 from services.cases.catalogue import handovers
@@ -161,7 +163,10 @@ _DELETE_NEGATIVE = text(
     """
 )
 _MOVE = text("UPDATE counting_position SET position = :end")
-_BACKLOG = text(f"SELECT ({LAST_POSITION}) - greatest(position, (SELECT dropped FROM history)) FROM counting_position")  # noqa: S608
+_BACKLOG = Prepared(
+    "uncounted_events",
+    f"SELECT ({LAST_POSITION}) - greatest(position, (SELECT dropped FROM history)) FROM counting_position",  # noqa: S608
+)
 
 
 def count_batch(session: Session) -> int:
@@ -195,7 +200,7 @@ def _find_responsible(row: Row[Any], history: HandoverHistory) -> str:
 
 def is_counting(session: Session) -> bool:
     """Return whether more events wait to be counted than in everyday use, as after an upgrade."""
-    return bool(session.execute(_BACKLOG).scalar_one() > BATCH_SIZE)
+    return bool(_BACKLOG.execute(session, {}).scalar_one() > BATCH_SIZE)
 
 
 _STATES: Final = ", ".join(f"'{status}'" for status in OPEN)
@@ -245,9 +250,13 @@ _EVENTS: Final = """
     GROUP BY GROUPING SETS ((event, month), (event, region), (event, channel), (event, item, department))
 """
 _DECISIONS: Final = """
-    SELECT item, department, days, kept AS exceeded,
-        CASE WHEN month + interval '1 month' >= :until THEN month END AS month, sum(count) AS count
-    FROM decision_counts WHERE month BETWEEN :since AND :until{of} GROUP BY 1, 2, 3, 4, 5
+    SELECT item, department, NULL AS month, days, kept, sum(count)
+    FROM decision_counts WHERE month BETWEEN :since AND :until{of} GROUP BY item, department, days, kept
+    UNION ALL
+    SELECT NULL, NULL, month, days, kept, sum(count)
+    FROM decision_counts
+    WHERE month BETWEEN greatest(:since, CAST(CAST(:until AS date) - interval '1 month' AS date)) AND :until{of}
+    GROUP BY month, days, kept
 """
 _OPEN: Final = """
     SELECT department, region, CASE WHEN item = ANY (CAST(:moved AS text[])) THEN item END AS item, status, due,
@@ -262,23 +271,46 @@ _OF: Final = {
 }
 
 
-def load_events(session: Session, values: Mapping[str, Any]) -> list[Row[Any]]:
+@dataclass(slots=True)
+class EventCount:
+    """A city has thousands of these counts, whose fields are read often. That is slow with a `Row`."""
+
+    event: str
+    month: date | None
+    region: str | None
+    channel: str | None
+    item: str | None
+    department: str | None
+    count: int
+
+
+@dataclass(slots=True)
+class DecisionCount:
+    item: str | None
+    department: str | None
+    month: date | None
+    days: int
+    exceeded: int
+    count: int
+
+
+def load_events(session: Session, values: Mapping[str, Any]) -> list[EventCount]:
     """Load how often each event happened. A row has either a `month`, a `region`, a `channel`, or an `item` with its
     `department`. `since` and `until` in `values` are the first days of the first and last month.
 
     `department`, `item` and `area` may be None. `area` is the beginning of region codes
     (`contracts.regions.code_prefix`).
     """
-    return _load(session, _EVENTS, values)
+    return [EventCount(*row) for row in _load(session, _EVENTS, values)]
 
 
-def load_decisions(session: Session, values: Mapping[str, Any]) -> list[Row[Any]]:
-    """Load the number of decisions for each duration in `days` and each value of `exceeded`. Only the last two
-    months are kept apart; `month` is None for all others.
+def load_decisions(session: Session, values: Mapping[str, Any]) -> list[DecisionCount]:
+    """Load the number of decisions for each duration in `days` and each value of `exceeded`. A row has either an `item`
+    with its `department`, or one of the last two months.
 
     `values` limit the period, the department, the item and the area, as for `load_events`.
     """
-    return _load(session, _DECISIONS, values)
+    return [DecisionCount(*row) for row in _load(session, _DECISIONS, values)]
 
 
 class OpenCount(NamedTuple):
