@@ -28,6 +28,10 @@ def run_backfills(platform: Platform) -> None:
             store.increment_revision(session)
     finally:
         database.dispose()
+    wait_until_idle(platform)
+
+
+def wait_until_idle(platform: Platform) -> None:
     wait_until("the backfills have ended", lambda: _is_idle(platform), _TIMEOUT)
 
 

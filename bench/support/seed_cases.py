@@ -6,10 +6,13 @@ They differ in department, age, status, time limits and form. Each has a history
 from __future__ import annotations
 
 import json
+import uuid
+from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 import psycopg2
+from psycopg2.extras import execute_values
 
 from chassis.db.database import Database
 from chassis.util import clock
@@ -17,6 +20,8 @@ from cli.upgrade.conversion import Conversion
 from cli.upgrade.encrypt_forms import EncryptForms
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.core.encryption import ciphers_of
+from services.cases.core.forms import store as form_store
 
 YEARS = 5
 OWN = 20
@@ -27,6 +32,9 @@ _WRITERS = 2
 ITEMS = ("residence-permit", "elderly-card")
 """The applicants of both hand in a `photo`."""
 _FOREIGN_KEY = "case_history_number_fkey"
+_FORMS_A_BATCH = 2_000
+_WITHOUT_FORM = "SELECT number FROM cases WHERE NOT EXISTS (SELECT FROM case_forms WHERE key = number)"
+_FORMS = "INSERT INTO case_forms (id, key, content) VALUES %s"
 
 # Case numbers begin with the day of filing, so newer cases come later in each index, as in real life. Most of the cases
 # of the last fortnight are open, and so are a few of the older ones. `sequence` says how many entries `_HISTORY` adds.
@@ -50,7 +58,7 @@ SELECT next_case_number(day),
     CASE n %% 3 WHEN 0 THEN 'officer-' || n %% 500 END, CASE WHEN status IN ('submitted', 'accepted') THEN day END,
     10, 20, day + 12, day + 24, CASE WHEN status IN ('submitted', 'accepted') THEN n %% 4 ELSE 0 END,
     %(form)s::jsonb || jsonb_build_object('id_number', '51' || lpad(n::text, 16, '0')),
-    md5(n::text)::uuid::text, decode(md5(n::text), 'hex')
+    md5(n::text)::uuid::text, decode(CASE WHEN %(form)s IS NULL THEN '' ELSE md5(n::text) END, 'hex')
 FROM generate_series(%(first)s, %(last)s) AS n
 CROSS JOIN LATERAL (
     SELECT n / 3 %% 10 AS place, current_date - (%(days)s * (%(end)s - n)::bigint / %(end)s)::integer AS day
@@ -140,8 +148,36 @@ ON CONFLICT (department, month, kind, item, what, region, version, days, has_end
 def fill(url: str, citizen: str, first: int, end: int, own: int = OWN) -> None:
     """Add the cases `first` to `end` of a long series. Afterwards, the database has about `end` cases.
 
-    About `own` of the new cases belong to the account `citizen`.
+    About `own` of the new cases belong to the account `citizen`. The forms are plain, as before an upgrade.
     """
+    form = json.dumps(_example_form(), ensure_ascii=False)
+    _fill(url, citizen, first, end, own=own, days=YEARS * 365, form=form)
+
+
+def fill_encrypted(url: str, key: str, citizen: str, first: int, end: int, days: int = YEARS * 365) -> None:
+    """Like `fill`, with the cases of the last `days`. This takes much less time than `encrypt_forms` afterwards."""
+    _fill(url, citizen, first, end, own=OWN, days=days, form=None)
+    cipher = ciphers_of(key).forms
+    example = _example_form()
+    with closing(psycopg2.connect(url)) as connection, connection:
+        connection.cursor().execute("SET LOCAL statement_timeout = 0; SET LOCAL synchronous_commit = off")
+        reader = connection.cursor("without_form")
+        reader.execute(_WITHOUT_FORM)
+        while batch := reader.fetchmany(_FORMS_A_BATCH):
+            rows = []
+            for (number,) in batch:
+                plain = json.dumps(example | {"id_number": "51" + number[-16:]}, ensure_ascii=False)
+                row = form_store.encrypt(cipher, form_store.Plain(plain), str(uuid.uuid7()))
+                rows.append((row.id, number, row.content))
+            execute_values(connection.cursor(), _FORMS, rows, page_size=_FORMS_A_BATCH)
+    run(url, "ANALYZE case_forms", None)
+
+
+def _example_form() -> dict[str, object]:
+    return dict(shipped().get(ITEMS[0]).description["example"])
+
+
+def _fill(url: str, citizen: str, first: int, end: int, *, own: int, days: int, form: str | None) -> None:
     with closing(psycopg2.connect(url)) as connection:
         connection.autocommit = True
         cursor = connection.cursor()
@@ -157,8 +193,8 @@ def fill(url: str, citizen: str, first: int, end: int, own: int = OWN) -> None:
             "versions": [shipped().get(code).version for code in ITEMS],
             "citizen": citizen,
             "end": end,
-            "days": YEARS * 365,
-            "form": json.dumps(shipped().get(ITEMS[0]).description["example"], ensure_ascii=False),
+            "days": days,
+            "form": form,
             "others": max((end - first + 1) // own, 1),
         }
         step = -(-(end - first + 1) // _WRITERS)
@@ -237,10 +273,10 @@ def publish_items(url: str) -> None:
 
 def _run_in_parallel(work: list[tuple[str, str, dict[str, object] | None]]) -> None:
     with ThreadPoolExecutor(_WRITERS) as writers:
-        list(writers.map(lambda each: _run(*each), work))
+        list(writers.map(lambda each: run(*each), work))
 
 
-def _run(url: str, statement: str, values: dict[str, object] | None) -> None:
+def run(url: str, statement: str, values: Mapping[str, object] | None) -> None:
     with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
         cursor.execute("SET maintenance_work_mem = '256MB'; SET work_mem = '128MB'; SET synchronous_commit = off")
         cursor.execute("SET statement_timeout = %s", (STATEMENT_TIMEOUT,))
