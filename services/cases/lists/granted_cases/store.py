@@ -31,8 +31,21 @@ _REVOKED_AT: Final = """
             AND h.at >= r.ended_at AND h.event IN ('case.reopened', 'case.result-revoked')
     ), r.ended_at) END
 """
+# `issued` skips through the index from one item to the next. The subqueries stop at the first row of each item.
 _ITEMS: Final = text(
-    f"SELECT item FROM cases WHERE {_OF_OFFICE} UNION SELECT item FROM results r WHERE {_ISSUED_BY_OFFICE}"
+    f"""
+    WITH RECURSIVE issued AS (
+        SELECT department, '' AS item FROM unnest(CAST(:department_codes AS text[])) AS department
+        UNION ALL
+        SELECT department, (
+            SELECT min(r.item) FROM results r
+            WHERE r.decision = 'approved' AND r.department = issued.department AND r.item > issued.item
+        ) FROM issued WHERE item IS NOT NULL
+    )
+    SELECT code FROM (SELECT item FROM issued UNION SELECT unnest(CAST(:own AS text[]))) AS candidates (code)
+    WHERE EXISTS (SELECT FROM results r WHERE item = code AND {_ISSUED_BY_OFFICE} OFFSET 0)
+        OR EXISTS (SELECT FROM cases WHERE item = code AND {_OF_OFFICE} ORDER BY item, number OFFSET 0)
+    """
 )
 _HAS_CASES: Final = text(
     f"SELECT FROM cases WHERE item = :item AND {_OF_OFFICE}"
@@ -53,7 +66,9 @@ _FROM_OFFERS: Final = text("SELECT number FROM offers WHERE number = ANY (CAST(:
 
 
 def list_items(tx: Transaction) -> list[str]:
-    return list(tx.session.execute(_ITEMS, _office_values(tx)).scalars())
+    """List the items with an approval of the office, and its own items that have cases."""
+    own = [item.code for item in tx.catalogue.all() if tx.actor.works_for(item.department, item.region, item.code)]
+    return list(tx.session.execute(_ITEMS, {**_office_values(tx), "own": own}).scalars())
 
 
 def has_cases(tx: Transaction, item: str) -> bool:
