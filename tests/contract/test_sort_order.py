@@ -30,6 +30,7 @@ OTHER_KEYS = {
     "services/identity/delegation/mandates/store.py": {"principal"},
     "services/rating/encounters/burst_detection.py": {"burst"},
     # a key under another name
+    "services/cases/archive/ended_cases.py": {"case_number"},
     "services/cases/casework/consultations/store.py": {"CAST[]"},
     "services/notify/sender/rejected_templates.py": {"2"},
     # a row number

@@ -48,13 +48,23 @@ _CHANGED: Final = f"""
         UNION SELECT number FROM case_file_changes WHERE at >= :since AND number > :after
     )
 """  # noqa: S608
+_ALL: Final = "cases, LATERAL (SELECT cases.number AS case_number) AS sorted"
+# In the order of their numbers, all older cases of the department would be read before the first one of the period.
+_OF_PERIOD: Final = f"""
+    (
+        SELECT number AS case_number FROM cases
+        WHERE {_IS_ENDED} AND department = ANY (CAST(:department_codes AS text[])) AND updated_at >= :start
+            AND number > :after AND (CAST(:end AS timestamptz) IS NULL OR submitted_at < :end)
+        ORDER BY number OFFSET 0
+    ) AS sorted, LATERAL (SELECT * FROM cases WHERE number = sorted.case_number OFFSET 0) AS cases
+"""  # noqa: S608
 # the conditions on `updated_at` and `submitted_at` only spare most cases the look at their history
 _LIST: Final = f"""
     SELECT {select_case()}, ended.at, {is_unrelated()} AS is_unrelated, (
         SELECT coalesce(sum(length), 0) FROM attachments AS file
         WHERE (file.number = cases.number OR file.joint = cases.joint) AND file.status = 'clean'
     ) AS bytes
-    FROM cases, LATERAL (
+    FROM {{cases}}, LATERAL (
         SELECT max(at) AS at FROM case_history WHERE number = cases.number AND event = ANY (:endings)
     ) AS ended
     WHERE {_IS_ENDED} AND {in_department()} AND {in_area()}
@@ -62,7 +72,7 @@ _LIST: Final = f"""
         AND (CAST(:start AS timestamptz) IS NULL OR updated_at >= :start AND ended.at >= :start)
         AND (CAST(:end AS timestamptz) IS NULL OR submitted_at < :end AND ended.at < :end)
         {{changed}}
-    ORDER BY cases.number LIMIT :most
+    ORDER BY sorted.case_number LIMIT :most
 """  # noqa: S608
 
 
@@ -97,7 +107,8 @@ def list_ended_cases(
         "ratings": _RATINGS,
         "most": MAX_CASES + 1,
     }
-    rows = tx.session.execute(text(_LIST.format(changed=_CHANGED if since else "")), values).all()
+    statement = _LIST.format(cases=_OF_PERIOD if first_day else _ALL, changed=_CHANGED if since else "")
+    rows = tx.session.execute(text(statement), values).all()
     batch = _take_batch(rows)
     has_more = len(batch) < len(rows)
     if last and has_more:

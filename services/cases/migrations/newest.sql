@@ -2004,7 +2004,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0192');
+INSERT INTO alembic_version VALUES ('0193');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2614,6 +2614,8 @@ CREATE INDEX cases_automatic ON cases USING btree (department, number) WHERE is_
 CREATE INDEX cases_awaiting_applicant ON cases USING btree (department, due_on, number) INCLUDE (status, item, region, channel, assignee, due_stage, clock_from) WHERE ((handler IS NULL) AND (status = ANY (ARRAY['submitted'::text, 'accepted'::text])) AND (clock_from IS NULL) AND (due_on IS NOT NULL));
 
 CREATE INDEX cases_by_stated_code ON cases USING btree (stated_code, number) WHERE (stated_code IS NOT NULL);
+
+CREATE INDEX cases_ended_by_department ON cases USING btree (department, updated_at) INCLUDE (number, submitted_at) WHERE (status = ANY (ARRAY['not_accepted'::text, 'withdrawn'::text, 'lapsed'::text, 'closed'::text]));
 
 CREATE INDEX cases_ended_by_update ON cases USING btree (updated_at) WHERE (status = ANY (ARRAY['not_accepted'::text, 'withdrawn'::text, 'lapsed'::text, 'closed'::text]));
 
