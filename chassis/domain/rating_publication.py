@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime, timedelta
+from functools import lru_cache
 from typing import Final
 
 from chassis.domain.working_days import start_of
@@ -15,6 +16,7 @@ SNAPSHOT_TIME: Final = timedelta(hours=3)
 _SNAPSHOT_DURATION: Final = timedelta(hours=1)
 
 
+@lru_cache(maxsize=100)
 def find_completion(month: str) -> datetime:
     """`month` is like `2026-11`."""
     in_next_month = date.fromisoformat(f"{month}-01") + timedelta(days=31)

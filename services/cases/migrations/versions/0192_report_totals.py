@@ -2,7 +2,7 @@
 case. Triggers keep the totals equal to their source, whoever writes it."""
 # ruff: noqa: S608 - the names are our own
 
-from typing import NamedTuple
+from dataclasses import dataclass
 
 from alembic import op
 
@@ -10,7 +10,8 @@ revision = "0192"
 down_revision = "0191"
 
 
-class Totals(NamedTuple):
+@dataclass(frozen=True)
+class Totals:
     """`month` and `count` are expressions on a row of `source`. With ROLLUP, the empty department has the sum of
     all."""
 

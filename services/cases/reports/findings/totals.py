@@ -100,7 +100,8 @@ class Scope(NamedTuple):
     def condition(self) -> str:
         """The condition in SQL, with `:department` and `:area`."""
         department = "" if self.department is None else " AND department = :department"
-        return department + ("" if self.area is None else " AND starts_with(region, :area)")
+        # Without `coalesce`, the plan of a prepared statement expects hardly any rows, and sorts them all.
+        return department + ("" if self.area is None else " AND coalesce(starts_with(region, :area), false)")
 
 
 def load_findings(

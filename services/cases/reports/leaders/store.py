@@ -60,13 +60,14 @@ class Sums(NamedTuple):
 
 
 # Triggers keep these tables. Except for external cases, the empty department has the sum of all departments.
+# Without `coalesce`, the plan of a prepared statement expects hardly any rows, and sorts them all.
 _SUM: Final = """
     SELECT month, department, NULL, sum(count), {columns} FROM {table}
-    WHERE department <> '' AND month IN (:previous, :month) AND starts_with(region, :area)
+    WHERE department <> '' AND month IN (:previous, :month) AND coalesce(starts_with(region, :area), false)
     GROUP BY month, {columns}, department HAVING sum(count) <> 0
     UNION ALL
     SELECT month, NULL, region, sum(count), {columns} FROM {table}
-    WHERE department = '' AND month BETWEEN :first AND :month AND starts_with(region, :area)
+    WHERE department = '' AND month BETWEEN :first AND :month AND coalesce(starts_with(region, :area), false)
     GROUP BY month, {columns}, ROLLUP (region) HAVING sum(count) <> 0 AND (month >= :previous OR region IS NULL)
 """
 _EVENTS: Final = Prepared("sum_events", _SUM.format(table="event_totals", columns="event, channel"))

@@ -333,6 +333,6 @@ def load_open(session: Session, values: Mapping[str, Any], successors: Successor
     return [count for count in counts if department in (None, count.department)]
 
 
-def _load(session: Session, statement: str, values: Mapping[str, Any]) -> list[Row[Any]]:
+def _load(session: Session, statement: str, values: Mapping[str, Any]) -> list[Any]:
     conditions = "".join(condition for name, condition in _OF.items() if values[name] is not None)
     return list(session.execute(text(statement.format(of=conditions)), values))
