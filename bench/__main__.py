@@ -20,6 +20,7 @@ from psycopg2.extras import wait_select
 
 from bench import large_database
 from bench.commands import report_commands
+from bench.features.survey import MIN_PEOPLE, PEOPLE, report_features
 from bench.parts.demo_platform import report_cost, report_figures, report_hall, report_platform, report_records
 from bench.parts.rules import report_rules
 from bench.parts.scalability import (
@@ -52,7 +53,10 @@ def main() -> None:
     parser.add_argument(
         "--against", choices=RELEASED, default=RELEASED[-1], help="the release that `released` compares with"
     )
-    parser.add_argument("--guides", type=Path, help="the list that `guides` imports, instead of a generated one")
+    parser.add_argument("--guides", type=Path, help="the list that `guides` and `features` import, not a generated one")
+    parser.add_argument(
+        "--people", type=int, action="append", help=f"the city of `features` ({PEOPLE}); may be repeated"
+    )
     arguments = parser.parse_args()
     parts = arguments.parts or [name for name in PARTS if name not in ON_REQUEST]
     if unknown := set(parts) - set(PARTS):
@@ -61,11 +65,15 @@ def main() -> None:
         parser.error("at least one round is needed")
     if "scale" in parts and arguments.cases < large_database.FEW:
         parser.error(f"at least {large_database.FEW} cases are needed")
+    people = arguments.people or [PEOPLE]
+    if min(people) < MIN_PEOPLE:
+        parser.error(f"at least {MIN_PEOPLE} people are needed")
     if arguments.guides and not arguments.guides.is_file():
         parser.error(f"no such file: {arguments.guides}")
     reports = PARTS | {
         "start": partial(report_start, port=PORT, rounds=arguments.rounds),
         "guides": partial(report_guides, guides=arguments.guides),
+        "features": partial(report_features, people=people, guides=arguments.guides),
         "scale": partial(report_scale, cases=arguments.cases),
         "upgrade": partial(report_upgrade, cases=arguments.cases),
         "released": partial(
@@ -99,16 +107,17 @@ PARTS: dict[str, Callable[[Table, Path], None]] = {
     "hall": report_hall,
     "records": report_records,
     "commands": report_commands,
+    "features": report_features,
     "figures": report_figures,
     "cost": report_cost,
     "size": report_size,
     "released": partial(report_released, port=PORT),
 }
 
-ON_REQUEST = {"figures", "history", "cost", "size", "start", "released", "upgrade"}
+ON_REQUEST = {"features", "figures", "history", "cost", "size", "start", "released", "upgrade"}
 """The parts that are measured only if they are named. `figures` is a short selection, `cost` shows where time goes,
 `size` is for `onehall size`, `start` downloads all packages again, and `released` sets up another release. `history`
-is included in `scale`. `upgrade` takes up to an hour."""
+is included in `scale`. `upgrade` and `features` take up to an hour."""
 
 
 if __name__ == "__main__":

@@ -26,6 +26,7 @@ from cli.local.platform import Platform
 from tests.support.servers.platforms import fresh
 
 PEOPLE: Final = 300_000
+MIN_PEOPLE: Final = 1_000
 MAX_UNITS: Final = 10
 _SEEDING_TIMEOUT: Final = 2 * 3600
 
