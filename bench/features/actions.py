@@ -74,7 +74,9 @@ class Actions:
         """The officer ticks every box, and so confirms the draft of the result and all warnings."""
         form = Page(officer.get(f"/cases/{number}")).form("/actions")
         button = next(field for field, value, _ in form.buttons if value == action)
-        ticks = {field: form.fields[field] for field in ("result.checked", "confirmed") if field in form.fields}
+        ticks = {}
+        for field in form.fields.keys() & {"result.checked", "confirmed"}:
+            ticks[field] = form.fields[field]
         self._time(name, partial(officer.post, form.action, data=form.values | ticks | {button: [action]}))
 
     def _act_on_proposal(self, name: str, person: httpx2.Client, number: str, does: str) -> None:

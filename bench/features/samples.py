@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Mapping
 from contextlib import closing
 from typing import Final
 
@@ -11,7 +12,7 @@ import psycopg2
 from cli.demo.stories import ITEM
 from cli.local.platform import Platform
 
-_ACCOUNT: Final = "SELECT subject, department FROM accounts WHERE username = %s"
+_ACCOUNT: Final = "SELECT subject, department FROM accounts WHERE username = %(username)s"
 _OWN: Final = "(applicant = %(account)s OR department = %(department)s)"
 _QUERIES: Final = {
     "cases": f"""
@@ -49,15 +50,17 @@ def find_samples(platform: Platform, username: str) -> dict[str, list[str]]:
     """Return values by the names of parameters. Of cases there are several, because their status decides which pages
     they have."""
     samples = defaultdict(list, _CONSTANTS)
-    accounts = _select(platform, "identity", _ACCOUNT, (username,))
-    account, department = accounts[0] if accounts else (None, None)
+    # An API client has no account.
+    owner: dict[str, object] = {"account": None, "department": None}
+    for account, department in _select(platform, "identity", _ACCOUNT, {"username": username}):
+        owner = {"account": account, "department": department}
     for service, query in _QUERIES.items():
-        for name, value in _select(platform, service, query, {"account": account, "department": department}):
+        for name, value in _select(platform, service, query, owner):
             samples[name].append(value)
     return samples
 
 
-def _select(platform: Platform, service: str, query: str, values: object) -> list[tuple[str, str]]:
+def _select(platform: Platform, service: str, query: str, values: Mapping[str, object]) -> list[tuple[str, str]]:
     url = platform.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"]
     with closing(psycopg2.connect(url)) as connection, connection.cursor() as cursor:
         cursor.execute("SET statement_timeout = 0")

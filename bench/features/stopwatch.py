@@ -32,9 +32,10 @@ class Stopwatch:
 
     def __init__(self, platform: Platform, citizen: httpx2.Client) -> None:
         self._citizen = citizen
-        self._processes = [
-            psutil.Process(state["pid"]) for name, state in platform.states().items() if process_of(name) in _SERVING
-        ]
+        self._processes = []
+        for name, state in platform.states().items():
+            if process_of(name) in _SERVING:
+                self._processes.append(psutil.Process(state["pid"]))
         self._pids: list[int] = []
         self._units: list[Cost] = []
         self.find_connections()
@@ -48,7 +49,10 @@ class Stopwatch:
 
     def find_connections(self) -> None:
         """The database has a process for each connection."""
-        self._pids = [each.pid for process in self._processes for each in (process, *process.children())]
+        self._pids = []
+        for process in self._processes:
+            for each in (process, *process.children()):
+                self._pids.append(each.pid)
 
     def measure(self, request: Callable[[], httpx2.Response], rounds: int = ROUNDS) -> Cost:
         """Return the cost in units."""
@@ -65,7 +69,10 @@ class Stopwatch:
         after = self._read_cpu()
         if response.is_error:
             response.raise_for_status()
-        return Cost(response.elapsed.total_seconds(), sum(after[pid] - before[pid] for pid in before.keys() & after))
+        cpu = 0.0
+        for pid in before.keys() & after:
+            cpu += after[pid] - before[pid]
+        return Cost(response.elapsed.total_seconds(), cpu)
 
     def _read_cpu(self) -> dict[int, float]:
         seconds = {}

@@ -200,7 +200,7 @@ def _fill(url: str, citizen: str, first: int, end: int, *, own: int, days: int, 
         step = -(-(end - first + 1) // _WRITERS)
         parts = [(at, min(at + step - 1, end)) for at in range(first, end + 1, step)]
         _run_in_parallel([(url, _CASES, values | {"first": begin, "last": last}) for begin, last in parts])
-        _run_in_parallel([(url, statement, values) for statement in (_HISTORY, _TIMERS)])
+        _run_in_parallel([(url, _HISTORY, values), (url, _TIMERS, values)])
         _run_in_parallel([(url, definition, None) for _, definition in indexes])
         cursor.execute(_EVENT_STATISTICS)
         cursor.execute(_DECISION_STATISTICS)

@@ -117,15 +117,15 @@ class Report:
 
     @cached_property
     def departments(self) -> list[Row]:
-        rows = [
-            self._join_department(row["department"], self._name_department(row), row)
-            for row in self.cases["departments"]
-        ]
-        listed = {row["department"] for row in self.cases["departments"]}
-        only_rated = sorted({code for month in self._months for code in month["departments"]} - listed)
-        return rows + [
-            self._join_department(code, self.translate.word("department", code), _NO_CASES) for code in only_rated
-        ]
+        rows = {}
+        for row in self.cases["departments"]:
+            rows[row["department"]] = self._join_department(row["department"], self._name_department(row), row)
+        rated: set[str] = set()
+        for month in self._months:
+            rated.update(month["departments"])
+        for code in sorted(rated - rows.keys()):
+            rows[code] = self._join_department(code, self.translate.word("department", code), _NO_CASES)
+        return list(rows.values())
 
     def name_responsible(self, finding: ReportFinding) -> str:
         for row in self.cases["departments"]:
