@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
 from collections import defaultdict
@@ -28,6 +29,9 @@ from tests.support.servers.platforms import fresh
 PEOPLE: Final = 300_000
 MIN_PEOPLE: Final = 1_000
 MAX_UNITS: Final = 10
+_WITHOUT_AIM: Final = re.compile(r"operator: /department/document-links|/online-forms/\{file\}/review")
+"""The aim is for the pages that the journeys open. These two set a city up: one reads all its guides, and the other
+compiles a print."""
 _SEEDING_TIMEOUT: Final = 2 * 3600
 
 
@@ -84,7 +88,8 @@ def _measure_role(platform: Platform, role: Role, stopwatch: Stopwatch, statuses
 
 
 def _describe(name: str, cost: Cost) -> Result:
-    return Result.at_most(f"{name} (CPU {cost.cpu:.1f})", cost.time, MAX_UNITS, "{:.1f}")
+    aim = None if _WITHOUT_AIM.search(name) else MAX_UNITS
+    return Result.at_most(f"{name} (CPU {cost.cpu:.1f})", cost.time, aim, "{:.1f}")
 
 
 def _list_unopened(statuses: dict[str, int]) -> Iterator[Result]:
