@@ -38,6 +38,9 @@ class Actions:
             self._act_on_proposal("sign a decision", self._signer, self._pass_proposal(), "sign")
         for _ in range(_PROPOSALS_LEFT):
             self._pass_proposal()
+        # The pages of a draft need one that stays.
+        draft = {"item": ITEM, "form": self._fill_form(ITEM)}
+        self._citizen.post("/api/v1/drafts", json=draft).raise_for_status()
         return {name: find_least(costs) for name, costs in self._costs.items()}
 
     def _decide_case(self) -> None:
