@@ -267,7 +267,7 @@ class _Service(CasesService):
             self.actor, self.at, id_number=id_number or driver.id_number, account=account or driver.account
         )
 
-    def _transaction(self, session, actor, _read_catalogue):
+    def _transaction(self, session, actor, *_):
         return transaction(session, actor, **self.driver.context(self.at))
 
 
