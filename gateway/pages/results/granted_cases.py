@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import AsyncIterator, Mapping, Sequence
 from typing import Annotated
 
 from fastapi import Query
-from starlette.responses import Response
+from starlette.responses import Response, StreamingResponse
 
 from chassis.domain.responses.granted_cases import BATCH_SIZE, OwnService
 from chassis.formats.xlsx import workbooks
@@ -43,15 +43,24 @@ async def export_granted_cases(
     except InvalidInput as invalid:
         errors = {fault["pointer"].strip("/"): describe_error(fault, translate) for fault in invalid.faults}
         return await _show(page, 422, errors)
-    book = GrantedWorkbook(translate)
-    numbers = found["numbers"]
+    name = build_file_name(translate.pick(found["item_name"]), f"{since}_{until}", extension="xlsx")
+    headers = {"Cache-Control": "no-store", "Content-Disposition": attachment(name)}
+    content = _stream_workbook(page, found["numbers"], since, until)
+    return StreamingResponse(content, media_type=workbooks.MEDIA_TYPE, headers=headers)
+
+
+async def _stream_workbook(page: Page, numbers: list[str], since: str, until: str) -> AsyncIterator[bytes]:
+    """Yield the workbook in one piece, because its columns depend on all rows.
+
+    The headers have been sent by now, so the browser lists the download, and the officer can leave the page. If an RPC
+    fails, the download is aborted, so that nobody pays from a part of the table.
+    """
+    book = GrantedWorkbook(page.translate)
     for start in range(0, len(numbers), BATCH_SIZE):
         batch = await page.call(cases.list_granted_rows, numbers[start : start + BATCH_SIZE], since, until)
         await asyncio.to_thread(book.add, batch)
     sheets = await asyncio.to_thread(book.to_sheets)
-    name = build_file_name(translate.pick(found["item_name"]), f"{since}_{until}", extension="xlsx")
-    headers = {"Cache-Control": "no-store", "Content-Disposition": attachment(name)}
-    return Response(await workbooks.workbook(*sheets), media_type=workbooks.MEDIA_TYPE, headers=headers)
+    yield await workbooks.workbook(*sheets)
 
 
 async def _show(page: Page, status: int, errors: Mapping[str, str]) -> Response:
