@@ -1,2 +1,3 @@
-// Posts the answer to the client. Without scripts, people press the page's button.
+// Posts the page's form at once: an answer to a client, or the next batches of an action.
+// Without scripts, people press the page's button.
 document.getElementById("form-post").submit();

@@ -52,6 +52,9 @@ _QUESTION_TEMPLATES: Final = (
 )
 """These ask for a confirmation, too, although their status is 422."""
 
+_PROGRESS_TEMPLATE: Final = "shared/batch_progress.html"
+"""Its only form continues what the first click has begun, and a script submits it at once."""
+
 _CONFIRMATION_FIELDS: Final = frozenset({"sure", "seen"})
 """The names of the fields that answer such a question."""
 
@@ -108,6 +111,7 @@ def seen_at(request: Request, cookies: Cookies, template: str, status: int) -> s
     path, submitted_at = request.url.path, cookies.read(request, LAST_SUBMIT)
     if (
         path.startswith(_EXEMPT_PREFIXES)
+        or template == _PROGRESS_TEMPLATE
         or channel_for_path(path) is HALL_CHANNEL
         or not _is_from_browser(request.headers)
     ):

@@ -101,6 +101,7 @@ class AdditionsSaved(TypedDict):
 class SituationsAdded(AdditionsSaved):
     next: str
     """The cursor of the next batch, or empty."""
+    left: int
 
 
 class FormMaterial(TypedDict):

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 from typing import Annotated, Final, cast, get_args
 
 from fastapi import Depends
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.service_additions import MAX_MATERIALS, AdditionsSaved, Replacement
+from chassis.domain.responses.service_additions import MAX_MATERIALS, Replacement
 from gateway.http.lazy_routes import Router
 from gateway.pages.additions.one_service import HERE
 from gateway.pages.additions.refusals import describe_conflict, describe_refusals
 from gateway.pages.department.document_links import Position
-from gateway.pages.department.item_opening import MAX_SECONDS, Count, PageNumber
+from gateway.pages.department.item_opening import Count, PageNumber
 from gateway.rpc.methods import cases
+from gateway.web.batch_progress import BatchProgress
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import ActionNotAllowed
@@ -24,39 +23,6 @@ from onehall.contracts.errors import ActionNotAllowed
 router = Router(prefix=HERE)
 
 _TABS: Final = get_args(Replacement)
-
-
-@dataclass(slots=True)
-class _Batches:
-    """The RPCs of one press."""
-
-    page: Page
-    count: int = 0
-    faults: list[str] = field(default_factory=list)
-    started: float = field(default_factory=time.monotonic)
-
-    async def add_situations(self) -> None:
-        cursor = ""
-        while self._may_continue():
-            added = await self.page.call(cases.add_no_situation, cursor)
-            self._record(added)
-            if not (cursor := added["next"]):
-                return
-
-    async def replace_materials(self, ids: Sequence[str], before: Replacement, after: Replacement) -> None:
-        while ids and self._may_continue():
-            self._record(await self.page.call(cases.replace_form_materials, ids[:MAX_MATERIALS], before, after))
-            ids = ids[MAX_MATERIALS:]
-
-    def _record(self, saved: AdditionsSaved) -> None:
-        self.count += saved["count"]
-        self.faults += describe_refusals(saved["refusals"], self.page.translate)
-
-    def _may_continue(self) -> bool:
-        if time.monotonic() - self.started < MAX_SECONDS:
-            return True
-        self.faults.append(self.page.translate("additions.unfinished"))
-        return False
 
 
 async def _read_position(tab: Replacement = "upload", q: SearchText = "", number: PageNumber = 1) -> Position:
@@ -78,19 +44,50 @@ async def change_services(page: ThisPage, at: At) -> Response:
     if "tick_all" in posted:
         return await _show(page, at, is_ticked=True)
     ids = [str(material) for material in posted.getlist("material")]
-    batches = _Batches(page)
+    progress = BatchProgress(page, posted)
     try:
         if "situations" in posted:
-            await batches.add_situations()
-        elif ids:
-            await batches.replace_materials(ids, cast(Replacement, at.tab), cast(Replacement, text_in(posted, "state")))
-        else:
-            batches.faults.append(page.translate("additions.tick-one"))
+            return await _add_situations(page, at, progress, text_in(posted, "after"))
+        if ids:
+            return await _replace_materials(page, at, progress, ids, cast(Replacement, text_in(posted, "state")))
+        fault = page.translate("additions.tick-one")
     except ActionNotAllowed as error:
-        batches.faults.append(describe_conflict(error, page.translate))
-    if batches.faults:
-        return await _show(page, at, batches.count, batches.faults)
-    return RedirectResponse(at.url(saved=batches.count), 303)
+        fault = describe_conflict(error, page.translate)
+    return await _show(page, at, progress.changed, [*progress.refusals, fault])
+
+
+async def _add_situations(page: Page, at: Position, progress: BatchProgress, cursor: str) -> Response:
+    while True:
+        added = await page.call(cases.add_no_situation, cursor)
+        refusals = describe_refusals(added["refusals"], page.translate)
+        progress.record(done=added["count"] + len(added["refusals"]), changed=added["count"], refusals=refusals)
+        cursor = added["next"]
+        if not cursor:
+            return await _finish(page, at, progress)
+        if progress.is_report_due:
+            return progress.render(at.url(), [("situations", "1"), ("after", cursor)], added["left"])
+
+
+async def _replace_materials(
+    page: Page, at: Position, progress: BatchProgress, ids: Sequence[str], state: Replacement
+) -> Response:
+    while True:
+        batch = ids[:MAX_MATERIALS]
+        saved = await page.call(cases.replace_form_materials, batch, cast(Replacement, at.tab), state)
+        refusals = describe_refusals(saved["refusals"], page.translate)
+        progress.record(done=len(batch), changed=saved["count"], refusals=refusals)
+        ids = ids[MAX_MATERIALS:]
+        if not ids:
+            return await _finish(page, at, progress)
+        if progress.is_report_due:
+            ticked = [("material", material) for material in ids]
+            return progress.render(at.url(), [("state", state), *ticked], len(ids))
+
+
+async def _finish(page: Page, at: Position, progress: BatchProgress) -> Response:
+    if progress.refusals:
+        return await _show(page, at, progress.changed, progress.refusals)
+    return RedirectResponse(at.url(saved=progress.changed), 303)
 
 
 async def _show(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import Annotated, Any, Final
@@ -21,8 +20,9 @@ from chassis.domain.responses.document_links import (
     LinkState,
 )
 from gateway.http.lazy_routes import Router
-from gateway.pages.department.item_opening import MAX_SECONDS, Count, PageNumber
+from gateway.pages.department.item_opening import Count, PageNumber
 from gateway.rpc.methods import cases
+from gateway.web.batch_progress import BatchProgress
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, ServiceUnavailable
@@ -75,7 +75,7 @@ async def confirm_document_links(page: ThisPage, at: At) -> Response:
         return await _show_list(page, at, 409, page.translate("links.changed"))
     except ActionNotAllowed:
         return await _show_list(page, at, 409, page.translate("links.signer"))
-    return await publish(page, at, _show_list)
+    return await publish(page, at, posted, _show_list)
 
 
 @router.get("/report")
@@ -129,7 +129,7 @@ async def save_document_link(page: ThisPage, at: At, row: SearchText = "") -> Re
         return await _show_list(page, at, 409, page.translate("links.changed"))
     except ActionNotAllowed:
         return await _show_list(page, at, 409, page.translate("links.signer"))
-    return await publish(page, at, _show_list)
+    return await publish(page, at, posted, _show_list)
 
 
 def _read_parts(posted: FormData) -> list[LinkPart]:
@@ -148,25 +148,25 @@ def _describe_parts_rule(page: Page) -> str:
 
 
 async def publish(
-    page: Page, at: Position, show_list: Callable[[Page, Position, int, str], Awaitable[Response]]
+    page: Page, at: Position, posted: FormData, show_list: Callable[[Page, Position, int, str], Awaitable[Response]]
 ) -> Response:
-    """Publish batches for as long as a proxy waits. The list offers to go on with the rest."""
-    deadline = time.monotonic() + MAX_SECONDS
-    count = 0
-    refused: list[str] = []
+    """Publish the outdated services. If that is interrupted, the list offers to go on with the rest."""
+    progress = BatchProgress(page, posted)
     while True:
         try:
-            batch = await page.call(cases.publish_document_links, refused)
+            batch = await page.call(cases.publish_document_links, progress.refusals)
         except ServiceUnavailable:
             # the decision is saved, so an error page that asks to repeat it would mislead
             break
-        count += batch["published"]
-        refused += batch["refused"]
-        if not batch["left"] or time.monotonic() > deadline:
+        published = batch["published"]
+        progress.record(done=published + len(batch["refused"]), changed=published, refusals=batch["refused"])
+        if not batch["left"]:
             break
-    if refused:
-        return await show_list(page, at, 409, page.translate("links.refused", codes=", ".join(refused)))
-    return RedirectResponse(at.url(saved=1, count=count), 303)
+        if progress.is_report_due:
+            return progress.render(at.url(), [("publish", "1")], batch["left"])
+    if progress.refusals:
+        return await show_list(page, at, 409, page.translate("links.refused", codes=", ".join(progress.refusals)))
+    return RedirectResponse(at.url(saved=1, count=progress.changed), 303)
 
 
 async def _show_list(page: Page, at: Position, status: int = 200, fault: str = "", notice: str = "") -> Response:

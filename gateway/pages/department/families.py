@@ -69,7 +69,7 @@ async def confirm_family(page: ThisPage, at: At) -> Response:
         return await _show_list(page, at, 422, fault, posted=posted)
     except (NotFound, ActionNotAllowed) as error:
         return await _show_conflict(page, at, error)
-    return await publish(page, at, _show_list)
+    return await publish(page, at, posted, _show_list)
 
 
 @router.get("/edit")
@@ -99,7 +99,7 @@ async def save_family_member(page: ThisPage, at: At, row: SearchText = "") -> Re
         return await _show_member(page, at, row, changes, {name: fault})
     except (NotFound, ActionNotAllowed) as error:
         return await _show_conflict(page, at, error)
-    return await publish(page, at, _show_list)
+    return await publish(page, at, posted, _show_list)
 
 
 def _read_changes(posted: FormData) -> FamilyChanges:

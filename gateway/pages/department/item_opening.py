@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from typing import Annotated, Any, Final, Literal, get_args
 from urllib.parse import quote, urlencode
 
@@ -15,6 +14,7 @@ from chassis.domain.responses.office_gaps import AWAITS_OFFICE
 from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import cases
+from gateway.web.batch_progress import BatchProgress
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts import automatic_approval
@@ -34,8 +34,6 @@ TABS: Final[dict[str, tuple[State | Status, ...]]] = {
     "incomplete": ("missing-limit", "no-source"),
     "withdrawn": ("withdrawn",),
 }
-MAX_SECONDS: Final = 40
-"""How long one press goes on with further batches. Proxies usually wait for a minute."""
 
 Count = Annotated[int, Query(ge=0, le=1_000_000)]
 PageNumber = Annotated[int, Query(alias="page", ge=1, le=1_000_000)]
@@ -49,9 +47,8 @@ async def list_department_items(
     number: PageNumber = 1,
     done: Literal["open", "close", "discard", "answer", "stop", "resume"] | None = None,
     count: Count = 0,
-    left: Count = 0,
 ) -> Response:
-    return await _show(page, q, tab, number, done=done, count=count, left=left, fault="")
+    return await _show(page, q, tab, number, done=done, count=count, fault="")
 
 
 @router.post("")
@@ -67,20 +64,24 @@ async def open_or_close(page: ThisPage, q: SearchText = "", tab: SearchText = ""
     wish = "open" if "open" in posted else "close"
     if not (chosen := text_in(posted, wish)[:64]):
         raise HTTPException(400)
-    code, count, deadline = None if chosen == "*" else chosen, 0, time.monotonic() + MAX_SECONDS
+    code = None if chosen == "*" else chosen
+    progress = BatchProgress(page, posted)
     while True:
         try:
             changed = await page.call(cases.set_items_online, wish == "open", code, q)
         except InvalidInput as invalid:
             key = "opening.office-incomplete" if invalid.faults[0]["rule"] == "office" else "opening.broken"
             fault = page.translate(key, code=invalid.faults[0]["value"][0])
-            return await _show(page, q, tab, number, 422, done=count and wish, count=count, left=0, fault=fault)
-        count += len(changed["codes"])
-        if not changed["left"] or time.monotonic() > deadline:
+            count = progress.changed
+            return await _show(page, q, tab, number, 422, done=count and wish, count=count, fault=fault)
+        progress.record(done=len(changed["codes"]), changed=len(changed["codes"]))
+        if not changed["left"]:
             break
+        if progress.is_report_due:
+            return progress.render(_url(q=q, tab=tab, page=number), [(wish, chosen)], changed["left"])
     # under a tab, the row has left the list
-    row = f"#item-{quote(code)}" if code and count and not tab else ""
-    return RedirectResponse(_url(q=q, tab=tab, page=number, done=wish, count=count, left=changed["left"]) + row, 303)
+    row = f"#item-{quote(code)}" if code and progress.changed and not tab else ""
+    return RedirectResponse(_url(q=q, tab=tab, page=number, done=wish, count=progress.changed) + row, 303)
 
 
 async def _show(page: Page, q: str, tab: str, number: int, status: int = 200, **outcome: Any) -> Response:

@@ -75,7 +75,10 @@ def add_no_situation(tx: Transaction, after: str = "") -> SituationsAdded:
 
     refusals = _describe_refusals(tx, publication.publish_items(tx, batch, record))
     return SituationsAdded(
-        count=len(batch) - len(refusals), refusals=refusals, next=batch[-1] if batch != waiting else ""
+        count=len(batch) - len(refusals),
+        refusals=refusals,
+        next=batch[-1] if batch != waiting else "",
+        left=len(waiting) - len(batch),
     )
 
 

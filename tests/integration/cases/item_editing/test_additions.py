@@ -277,6 +277,17 @@ def test_one_press_adds_the_situation_to_what_release_0_8_has_published(office, 
     assert office.describe("older")["situations"][-1]["code"] == NO_SITUATION_CODE
 
 
+def test_a_batch_of_situations_says_how_many_services_are_left(office, monkeypatch):
+    with monkeypatch.context() as older_release:
+        older_release.setattr(additions_compiler, "lacks_no_situation", lambda _: False)
+        office.publish(guide("older", "探亲签注") | SITUATIONS)
+        office.publish(guide("oldest", "商务签注") | SITUATIONS)
+    monkeypatch.setattr("services.cases.item_editing.additions.commands._BATCH_SIZE", 1)
+    first = office.call("add_no_situation", actor=SUPERVISOR)
+    last = office.call("add_no_situation", first["next"], actor=SUPERVISOR)
+    assert [(added["count"], added["left"]) for added in (first, last)] == [(1, 1), (1, 0)]
+
+
 def test_editors_preview_and_only_the_departments_supervisor_confirms(office):
     editor = replace(SUPERVISOR, roles=("officer", "editor"))
     found = office.call("get_service_additions", "care", actor=editor)

@@ -2,12 +2,14 @@
 
 import csv
 import json
+import math
 import uuid
 from dataclasses import replace
 
 import pytest
 from sqlalchemy import text
 
+from gateway.web import batch_progress
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceUnavailable
 from services.cases.catalogue import cache
@@ -44,6 +46,7 @@ def city(imported):
 
 def test_one_press_spares_a_company_its_licence_until_the_link_is_taken_back(city, monkeypatch):
     monkeypatch.setattr(commands, "BATCH_SIZE", 1)
+    monkeypatch.setattr(batch_progress, "REPORT_SECONDS", math.inf)
     page = city.pages.get("/department/document-links").text
     assert "2 个事项中的 2 份材料" in page
     ticked = PageForm(page, "group-company-licence").fields

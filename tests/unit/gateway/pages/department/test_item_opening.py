@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import math
 import re
 from typing import get_args
 
+import pytest
+
 from chassis.domain.responses.item_opening import State
+from gateway.web import batch_progress
 from onehall.contracts.errors import InvalidInput
 from tests.support.gateway.sessions import signed_in
 
@@ -44,7 +48,8 @@ def test_all_services_are_opened_or_closed_on_the_tab_that_lists_them() -> None:
         assert len(re.findall('class="govuk-button(?! govuk-button--secondary)', page)) == 1
 
 
-def test_one_press_opens_all_batches_of_a_search() -> None:
+def test_one_press_opens_all_batches_of_a_search(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(batch_progress, "REPORT_SECONDS", math.inf)
     batches = [{"codes": ["a", "b"], "left": 1}, {"codes": ["c"], "left": 0}]
     rpc, gateway = signed_in({"cases.set_items_online": lambda *_: batches.pop(0)}, roles=SUPERVISOR)
     assert gateway.post("/department/items", data={"close": ""}).status_code == 400
