@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import overload
 
+import orjson
+
 
 @overload
 def time_view(at: datetime) -> str: ...
@@ -12,4 +14,7 @@ def time_view(at: datetime) -> str: ...
 def time_view(at: None) -> None: ...
 def time_view(at: datetime | None) -> str | None:
     """Return the time in UTC, in the format of RFC 3339."""
-    return None if at is None else at.astimezone(UTC).isoformat().replace("+00:00", "Z")
+    if at is None:
+        return None
+    # this takes a quarter of the time of `isoformat`, and a list has two times in each row
+    return orjson.dumps(at.astimezone(UTC), option=orjson.OPT_UTC_Z)[1:-1].decode()

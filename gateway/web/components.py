@@ -7,7 +7,9 @@ from typing import Final
 
 from jinja2 import Environment
 from jinja2.runtime import Macro
-from markupsafe import Markup, escape
+from markupsafe import Markup
+
+from gateway.web.template_optimizer import as_html
 
 FILES: Final = ("fields", "buttons", "sections", "lists", "statuses")
 _NONE: Final = Markup("")
@@ -42,7 +44,7 @@ def html_attributes(values: Mapping[str, object]) -> Markup:
         html += " " + keyword.replace("_", "-")
         if value is not True:
             # Markup such as the result of `tojson` is not escaped again, but its quotes would end the attribute.
-            text = str(escape(value)).replace('"', "&#34;")
+            text = str(as_html(value)).replace('"', "&#34;")
             html += f'="{text}"'
     return Markup(html)  # noqa: S704 - escaped above
 

@@ -20,7 +20,6 @@ _FILLED_IN: Final = re.compile(
     r'<(?:textarea|select)\b|<input\b(?![^>]*type="(?:hidden|file|password|submit)")(?![^>]*autocomplete="one-time-code")'
 )
 _PRESSES_ENTER: Final = re.compile(r'<input\b(?![^>]*type="(?:hidden|file|submit)")')
-_HIDDEN: Final = re.compile(r'<input type="hidden"[^>]*>')
 _OWN_BUTTON: Final = re.compile(r'<button\b(?![^>]*\btype="button")([^>]*)>')
 _HAS_NAME_OR_ACTION: Final = re.compile(r'(?<![\w-])(?:name|formaction)="')
 _ID: Final = re.compile(r'(?<![\w-])id="([^"]*)"')
@@ -63,11 +62,18 @@ def with_checksums(html: str) -> str:
     parts, done = [], 0
     for form in _forms(html):
         # leave out hidden fields: their keys and encrypted values are different each time
-        checksum = f"shown-{zlib.crc32(_HIDDEN.sub('', form.content).encode()):08x}"
+        checksum = f"shown-{zlib.crc32(_without_hidden(form.content).encode()):08x}"
         parts += [html[done : form.start], f'<form name="{checksum}"{form.attributes}>']
         parts.append(f'<input type="hidden" name="{checksum}" disabled>')
         done = form.end
     return "".join((*parts, html[done:]))
+
+
+def _without_hidden(content: str) -> str:
+    shown, *others = content.split('<input type="hidden"')
+    for other in others:
+        shown += other.partition(">")[2]
+    return shown
 
 
 def with_languages(html: str) -> str:

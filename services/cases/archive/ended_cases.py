@@ -154,7 +154,7 @@ def _describe(tx: Transaction, row: Row[Any]) -> EndedCase:
         "number": row.number,
         "item": row.item,
         "item_name": item.name,
-        "outcome": str(find_outcome(Case(*row[: len(FIELDS)]), tx.now)),
+        "outcome": str(find_outcome(Case.of_row(row[: len(FIELDS)]), tx.now)),
         "ended_at": time_view(row.at),
         "retention": item.description.get("retention"),
         "bytes": int(row.bytes) + _PDF_BYTES,

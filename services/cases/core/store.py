@@ -482,7 +482,7 @@ def load_with_digest(tx: Transaction, number: str) -> tuple[Case, bytes]:
 
 def _read_with_digest(tx: Transaction, row: Sequence[Any]) -> tuple[Case, bytes]:
     *columns, encrypted = row
-    return Case(*columns), form_loader.read_request(tx.ciphers.forms, encrypted)
+    return Case.of_row(columns), form_loader.read_request(tx.ciphers.forms, encrypted)
 
 
 def has_filed_since(session: Session, applicant: str, item: str, since: datetime) -> bool:
@@ -510,18 +510,18 @@ def load_unused_consents(session: Session, number: str) -> dict[str, str]:
 
 def load_case(session: Session, number: str) -> Case | None:
     row = session.execute(_LOAD, {"case_number": number}).one_or_none()
-    return None if row is None else Case(*row)
+    return None if row is None else Case.of_row(row)
 
 
 def load_cases(session: Session, numbers: Collection[str]) -> dict[str, Case]:
     """Map these numbers to their cases. Unknown numbers are left out."""
     rows = _LOAD_MANY.execute(session, {"numbers": list(numbers)}) if numbers else ()
-    return {case.number: case for case in (Case(*row) for row in rows)}
+    return {case.number: case for case in (Case.of_row(row) for row in rows)}
 
 
 def load_case_with_form(tx: Transaction, number: str) -> tuple[Case, dict[str, Any]] | None:
     row = _LOAD_WITH_FORM.execute(tx.session, {"number": number}).one_or_none()
-    return None if row is None else (Case(*row[:-1]), form_loader.read(tx.ciphers.forms, row[-1]))
+    return None if row is None else (Case.of_row(row[:-1]), form_loader.read(tx.ciphers.forms, row[-1]))
 
 
 def load_filed_case(tx: Transaction, number: str) -> FiledCase | None:
@@ -556,7 +556,7 @@ def _read_filed(tx: Transaction, row: Sequence[Any], read: form_loader.Reader) -
     *columns, form, references, differing, filer, company, for_whom, progress_access = row
     answers = read(tx.ciphers.forms, form)
     return {
-        "case": Case(*columns),
+        "case": Case.of_row(columns),
         "form": answers or {},
         "references": references or [],
         "differing": differing or (),
@@ -621,7 +621,7 @@ def load_resolved(tx: Transaction, number: str, item: dict[str, Any]) -> dict[st
 def lock_case(session: Session, number: str) -> Case | None:
     """Lock the case for this transaction. Only the transaction with the lock may add entries to its history."""
     row = session.execute(_LOCK, {"case_number": number}).one_or_none()
-    return None if row is None else Case(*row)
+    return None if row is None else Case.of_row(row)
 
 
 def clear_identified(session: Session, number: str) -> None:
@@ -646,7 +646,7 @@ def lock_case_with_clock(session: Session, number: str) -> tuple[Case, dict[str,
     The data is None if no deadline is scheduled.
     """
     row = session.execute(_LOCK_WITH_CLOCK, {"case_number": number}).one_or_none()
-    return None if row is None else (Case(*row[:-1]), json.loads(row[-1]) if row[-1] else None)
+    return None if row is None else (Case.of_row(row[:-1]), json.loads(row[-1]) if row[-1] else None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -666,18 +666,18 @@ def lock_case_to_act(session: Session, number: str, actor: Actor) -> CaseToActOn
         return None
     *fields_of_case, clock, post = row
     has_left = actor.works_on_cases and post is not None and not staff_posts.has_post(actor, *json.loads(post))
-    return CaseToActOn(Case(*fields_of_case), json.loads(clock) if clock else None, has_left)
+    return CaseToActOn(Case.of_row(fields_of_case), json.loads(clock) if clock else None, has_left)
 
 
 def try_lock_case(session: Session, number: str) -> Case | None:
     """Lock the case. Return None without waiting if somebody else holds the lock."""
     row = session.execute(_LOCK_SKIP_LOCKED, {"case_number": number}).one_or_none()
-    return None if row is None else Case(*row)
+    return None if row is None else Case.of_row(row)
 
 
 def list_assigned(session: Session, account: str) -> list[tuple[Case, datetime | None]]:
     """List the open cases that are assigned to this account, each with the time when it was assigned."""
-    return [(Case(*row[:-1]), row[-1]) for row in session.execute(_ASSIGNED, {"account": account, "open": OPEN})]
+    return [(Case.of_row(row[:-1]), row[-1]) for row in session.execute(_ASSIGNED, {"account": account, "open": OPEN})]
 
 
 def list_assigned_after_handover(
@@ -687,7 +687,7 @@ def list_assigned_after_handover(
     another department works. Each comes with the department of that officer or system."""
     values = {"items": list(items), "departments": list(departments), "open": list(OPEN)}
     rows = session.execute(_ASSIGNED_AFTER_HANDOVER, values)
-    return [(Case(*row[:-1]), row[-1]) for row in rows]
+    return [(Case.of_row(row[:-1]), row[-1]) for row in rows]
 
 
 def has_entry(session: Session, number: str, event: str) -> bool:
@@ -757,7 +757,7 @@ def list_cases(session: Session, filters: Mapping[str, str | None], *, before: s
         statement = statement.where(cases.c.number < bindparam("before"))
         values["before"] = before
     rows: Iterable[Any] = session.execute(statement, values)
-    return [Case(*row) for row in rows]
+    return [Case.of_row(row) for row in rows]
 
 
 def _entry(change: Change, sequence: int, event: str, note: str | None) -> dict[str, Any]:

@@ -99,7 +99,7 @@ def list_cases_of(
     values |= conflict_values(tx.actor) | bind_reach(tx.actor)
     naming = _find_naming(tx, reference, values)
     values["naming"] = naming
-    rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values)]
+    rows = [Case.of_row(row) for row in tx.session.execute(_OF_PERSON, values)]
     shown = rows[:MAX_LIMIT]
     remember_lookup(tx.session, tx.actor, shown, tx.now)
     joint_views = joint_case_file.brief_views(tx, shown)

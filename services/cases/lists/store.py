@@ -157,7 +157,7 @@ def list_cases(
 
     `after` is the position (`key_of`) of the last case on the previous page.
     """
-    return [Case(*row) for row in _read_page(session, _COLUMNS, scope, filters, found, after, limit)]
+    return [Case.of_row(row) for row in _read_page(session, _COLUMNS, scope, filters, found, after, limit)]
 
 
 def list_named_cases(
@@ -165,7 +165,7 @@ def list_named_cases(
 ) -> list[tuple[Case, Sequence[Any]]]:
     """Return the same page, each case with what `beneficiary_name.read_name` needs."""
     rows = _read_page(session, _NAMED_COLUMNS, scope, filters, found, after, limit)
-    return [(Case(*row[:-1]), row[-1]) for row in rows]
+    return [(Case.of_row(row[:-1]), row[-1]) for row in rows]
 
 
 def _read_page(

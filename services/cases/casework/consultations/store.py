@@ -94,7 +94,7 @@ def list_waiting(
     values of `FOR_ME`."""
     until, last = after or (None, None)
     rows = tx.session.execute(_LIST, {**whose, "until": until, "id": last, "most": limit})
-    return [(_read(tx, row[: len(_NAMES)]), Case(*row[len(_NAMES) :])) for row in rows]
+    return [(_read(tx, row[: len(_NAMES)]), Case.of_row(row[len(_NAMES) :])) for row in rows]
 
 
 def _read(tx: Transaction, row: Sequence[Any]) -> Opinion:

@@ -91,4 +91,4 @@ def keep_upload_key(session: Session, erasure: Erasure, file_id: str) -> None:
 def list_waiting_cases(session: Session, officer: Actor, after: str, limit: int) -> list[Case]:
     values = conflict_values(officer) | department_values(officer)
     rows = session.execute(_WAITING, values | {"area": area_of(officer), "after": after, "most": limit})
-    return [Case(*row) for row in rows]
+    return [Case.of_row(row) for row in rows]

@@ -76,7 +76,7 @@ def find(session: Session, numbers: Sequence[str]) -> list[tuple[Case, Access]]:
     The query also runs without any number, so that the time does not show whether there was one.
     """
     statement = select(*CASE_COLUMNS, *_ACCESS).select_from(_JOINED).where(cases.c.number.in_(numbers))
-    return [(Case(*row[:-2]), Access(*row[-2:])) for row in session.execute(statement)]
+    return [(Case.of_row(row[:-2]), Access(*row[-2:])) for row in session.execute(statement)]
 
 
 def list_officers(session: Session, subjects: Collection[str]) -> dict[str, str]:

@@ -35,7 +35,7 @@ _PROPOSED: Final = text(
 
 
 def list_proposed(session: Session, departments: Collection[str]) -> list[Case]:
-    return [Case(*row) for row in session.execute(_PROPOSED, {"departments": list(departments)})]
+    return [Case.of_row(row) for row in session.execute(_PROPOSED, {"departments": list(departments)})]
 
 
 def list_officers(tx: Transaction, department: str, region: str) -> list[RulePerson]:

@@ -4,7 +4,6 @@
 from __future__ import annotations
 
 import logging
-import uuid
 from collections.abc import Callable
 from typing import Any, Final
 
@@ -66,7 +65,8 @@ def decrypt(cipher: DataCipher, column: str, encrypted: str | None) -> bytes:
     if encrypted is None:
         raise _report("a row of case_forms is missing")
     raw = bytes.fromhex(encrypted)
-    row_id = uuid.UUID(bytes=raw[:_ID_BYTES])
+    # `uuid.UUID` would take longer than the decryption
+    row_id = f"{encrypted[:8]}-{encrypted[8:12]}-{encrypted[12:16]}-{encrypted[16:20]}-{encrypted[20:32]}"
     try:
         return cipher.decrypt(raw[_ID_BYTES:], bind_to(column, row_id))
     except DecryptionError:

@@ -196,7 +196,7 @@ def parts_of(session: Session, numbers: Sequence[str]) -> dict[str, list[Part]]:
     found: dict[str, list[Part]] = {}
     for row in session.execute(_PARTS, {"numbers": list(numbers)}):
         columns = row._mapping
-        case = Case(*(columns[f"case_{name}"] for name in FIELDS)) if row.case_number is not None else None
+        case = Case.of_row(columns[f"case_{name}"] for name in FIELDS) if row.case_number is not None else None
         part = Part(row.item, row.item_version, tuple(row.needs), row.withdrawn_at, case, row.documents)
         found.setdefault(row.joint, []).append(part)
     return found

@@ -151,7 +151,7 @@ def list_waiting(tx: Transaction, after: tuple[datetime, str] | None, limit: int
     values |= {"asked_at": after[0], "number": after[1]} if after else {}
     conditions = "".join(condition for name, condition in _CONDITIONS.items() if name in values)
     rows = tx.session.execute(text(_LIST % conditions), values)
-    return [(_read(tx, row[: len(_NAMES)]), Case(*row[len(_NAMES) :])) for row in rows]
+    return [(_read(tx, row[: len(_NAMES)]), Case.of_row(row[len(_NAMES) :])) for row in rows]
 
 
 def _read(tx: Transaction, row: Sequence[Any]) -> Request:

@@ -61,4 +61,4 @@ def list_if_named(tx: Transaction, account: str) -> list[OpenProposal]:
 def _read(row: Row[Any]) -> OpenProposal:
     values = dict(zip(_NAMES, row, strict=False))
     values["id"] = str(values["id"])
-    return OpenProposal(Proposal(**values), Case(*row[len(_NAMES) :]))
+    return OpenProposal(Proposal(**values), Case.of_row(row[len(_NAMES) :]))

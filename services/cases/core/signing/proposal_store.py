@@ -66,7 +66,7 @@ def list_of_case(tx: Transaction, number: str) -> list[Proposal]:
 def list_awaiting_signature(tx: Transaction) -> list[tuple[Proposal, Case]]:
     """List those of the actor's department on which they have not acted, the most urgent first."""
     rows = tx.session.execute(_TO_SIGN, department_values(tx.actor) | {"account": tx.actor.subject})
-    return [(_read(tx, row[: len(_NAMES)]), Case(*row[len(_NAMES) :])) for row in rows]
+    return [(_read(tx, row[: len(_NAMES)]), Case.of_row(row[len(_NAMES) :])) for row in rows]
 
 
 def erase_contents(session: Session, number: str) -> None:

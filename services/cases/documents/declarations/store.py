@@ -182,4 +182,4 @@ def list_to_check(
     values |= {"area": area} if area else {}
     values |= {"due_on": after[0], "number": after[1]} if after else {}
     conditions = "".join(condition for name, condition in _CONDITIONS.items() if name in values)
-    return [(row[0], Case(*row[1:])) for row in session.execute(text(_TO_CHECK % conditions), values)]
+    return [(row[0], Case.of_row(row[1:])) for row in session.execute(text(_TO_CHECK % conditions), values)]

@@ -260,7 +260,10 @@ _PARSED: Final[Mapping[str, Callable[[str], Any]]] = {
 
 def case_of(row: Row) -> Case:
     values = {name: row[name] for name in FIELDS}
-    return Case(**values | {name: parse(row[name]) for name, parse in _PARSED.items() if row[name]})
+    for name, parse in _PARSED.items():
+        if row[name]:
+            values[name] = parse(row[name])
+    return Case.of_row(values.values())
 
 
 def taken_of(found: Row) -> dict[str, LastApplication]:
