@@ -22,7 +22,8 @@ from bench.support.filings import filing
 from bench.support.http_load import Connection, Request, send
 from bench.support.mailbox import Mails
 
-FILINGS, CONNECTIONS = 64, 16
+FILINGS, CONNECTIONS = 240, 16
+"""With fewer filings in a turn, the pauses before the last email would weigh more than the work."""
 READS, LOGINS = 12, 2
 """How often each thing is done in one turn."""
 API_READS, LISTED = 400, 20
@@ -181,7 +182,7 @@ MEASURES: dict[str, tuple[int, Measure]] = {
 `filings` comes last, because it causes the most load, and the parts before it need an idle platform.
 """
 
-TURNS = {"mail": 10, "pages": 20, "api": 8, "logins": 10, "filings": 6}
+TURNS = {"mail": 10, "pages": 20, "api": 8, "logins": 10, "filings": 3}
 """How often each version has its turn in one round, if it is more than once.
 
 A machine may become twice as slow from one second to the next. So each version does a little, and then it is the next
