@@ -72,6 +72,7 @@ LABEL org.opencontainers.image.title="OneHall" \
 ENV ONEHALL_COMMIT=$COMMIT \
     PATH=/opt/onehall/bin:$PATH \
     PYTHONDONTWRITEBYTECODE=1 \
+    PYTHONNODEBUGRANGES=1 \
     PYTHONUNBUFFERED=1
 # libheif decodes HEIC photos, in a sandbox that libseccomp sets up. Debian 13 has its current release, and the encoder
 # x265 (GPL) is only recommended there

@@ -12,11 +12,13 @@ import importlib
 import os
 import select
 import signal
+import socket
 import sys
 import threading
 import warnings
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
+from functools import partial
 from typing import Any
 
 from chassis.util.startup_tuning import fast_imports
@@ -45,10 +47,13 @@ def ignore_import_warnings() -> None:
 def import_service(path: str) -> Any:
     """Patch the standard library, and then import the class of a service: `package.module:Class`."""
     ignore_import_warnings()
+    # eventlet's own resolver would load dnspython, which takes 10 MB in each service
+    os.environ["EVENTLET_NO_GREENDNS"] = "yes"
     with _without_pyopenssl():
         import eventlet
 
         eventlet.monkey_patch()
+    _resolve_in_thread()
 
     from chassis.db import deadlines
 
@@ -91,6 +96,18 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
             # Nameko raises an error if the broker is down when it closes the connection. When we stop, this is harmless
             if not stopping.is_set():
                 raise
+
+
+def _resolve_in_thread() -> None:
+    """Look up host names with the system's resolver, as libpq does. A slow one must not stop the other greenlets."""
+    from eventlet.green import socket as green_socket
+
+    resolve = socket.getaddrinfo
+
+    def getaddrinfo(*args: Any, **kwargs: Any) -> Any:
+        return offload(partial(resolve, *args, **kwargs))
+
+    socket.getaddrinfo = green_socket.getaddrinfo = getaddrinfo
 
 
 @contextmanager

@@ -11,6 +11,7 @@ from contextlib import contextmanager
 
 _M_MMAP_THRESHOLD = -3
 _LARGE = 1 << 20
+_NEVER = 1_000_000
 _YOUNG_OBJECTS = 20_000
 """After how many new objects Python runs the garbage collector. By default it does so after some hundreds, which takes
 a tenth of the gateway's time."""
@@ -18,24 +19,21 @@ a tenth of the gateway's time."""
 
 @contextmanager
 def fast_imports(*, keeps_blocks: bool = False) -> Iterator[None]:
-    """Import modules inside this `with` block, which is faster. The garbage collector is switched off there, because
-    nothing that an import makes becomes garbage. Otherwise Python would search all these objects for garbage again and
-    again, which takes a quarter of the start time.
-
-    Later collections leave these objects out, too, because they stay until the process ends.
+    """Import modules inside this `with` block, which is faster. The garbage collector looks at each new object only
+    once there, because what survives its import stays until the process ends. Otherwise Python would search all these
+    objects for garbage again and again, which takes a quarter of the start time. Later collections leave them out, too.
 
     With `keeps_blocks`, the process keeps large blocks of memory, and uses them again. This is for a process that needs
     such blocks all the time.
     """
     if not keeps_blocks:
         _release_large_blocks()
-    gc.disable()
+    gc.set_threshold(_YOUNG_OBJECTS // 2, _NEVER, _NEVER)
     try:
         yield
     finally:
         gc.freeze()
         _collect_rarely()
-        gc.enable()
 
 
 def tune_for_command() -> None:

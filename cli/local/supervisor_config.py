@@ -102,14 +102,12 @@ def before_broker(programs: Sequence[Program]) -> list[Program]:
     return sorted(early, key=lambda each: -each.stage)
 
 
-WITHOUT_DNS = {"EVENTLET_NO_GREENDNS": "yes"}
-"""The variable that keeps services from loading eventlet's own DNS resolver. They do not need it here, because all
-hosts are IP addresses, and loading it takes a tenth of their start time."""
+_WITHOUT_COLUMNS = {"PYTHONNODEBUGRANGES": "1"}
+"""As in the Dockerfile, stack traces name only lines. The table of columns would take 1 MB in each process."""
 
 
 def _program(process: Process, replica: int, ports: Mapping[str, int], environment: Mapping[str, str]) -> Program:
     name = replica_name(process.name, replica)
-    resolving = WITHOUT_DNS if stage_of(process) == SERVICES else {}
     return Program(
         name=name,
         process=process.name,
@@ -118,7 +116,7 @@ def _program(process: Process, replica: int, ports: Mapping[str, int], environme
         port=ports[name],
         # of several relays only one publishes events. The others are healthy but not ready
         ready="/healthz" if stage_of(process) == RELAYS else "/readyz",
-        environment={"ONEHALL_HTTP_PORT": str(ports[name]), **resolving, **environment},
+        environment={"ONEHALL_HTTP_PORT": str(ports[name]), **_WITHOUT_COLUMNS, **environment},
         needs=needs(process),
     )
 

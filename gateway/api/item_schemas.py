@@ -4,30 +4,31 @@ from __future__ import annotations
 
 from typing import Any, Literal
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.case_record import Retention
 from chassis.domain.responses import LanguageText, documents
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from onehall.contracts.actors import CHANNELS
 
 
-class NamedItem(BaseModel):
+class NamedItem(LazyModel):
     item: str
     item_name: LanguageText
 
 
-class Fee(BaseModel):
+class Fee(LazyModel):
     amount: str = Field(description="in yuan, as a decimal number")
     text: LanguageText
     per: Literal["once", "month", "year", "piece"] | None = Field(default=None, description="what the amount is for")
 
 
 @describes(documents.FormFile)
-class FormFile(BaseModel): ...
+class FormFile(LazyModel): ...
 
 
-class ItemDocument(BaseModel):
+class ItemDocument(LazyModel):
     """A document that the item asks for. The applicant needs only one of its `proofs`."""
 
     code: str
@@ -111,7 +112,7 @@ class ItemDocument(BaseModel):
     )
 
 
-class ItemStep(BaseModel):
+class ItemStep(LazyModel):
     """A step of the procedure. The first step is the start, and a step without `next` is an end."""
 
     code: str
@@ -141,7 +142,7 @@ class ItemStep(BaseModel):
     files: dict[str, Any] | None = Field(default=None, description="what is uploaded in it: `name`, `hint`, `optional`")
 
 
-class Granted(BaseModel):
+class Granted(LazyModel):
     """What the office fills in when it approves. Send it as `granted` with the approval."""
 
     properties: dict[str, Any] = Field(
@@ -151,7 +152,7 @@ class Granted(BaseModel):
     required: list[str] | None = None
 
 
-class ItemResult(BaseModel):
+class ItemResult(LazyModel):
     code: str
     name: LanguageText
     form: Literal["certificate", "decision", "record", "payment"]
@@ -212,23 +213,23 @@ class ItemResult(BaseModel):
     )
 
 
-class Question(BaseModel):
+class Question(LazyModel):
     question: LanguageText
     answer: LanguageText
 
 
-class CrossRegion(BaseModel):
+class CrossRegion(LazyModel):
     scope: Literal["none", "city", "province", "nation", "regions"]
     regions: list[str] | None = None
     text: LanguageText | None = None
 
 
-class ProvisionalAcceptance(BaseModel):
+class ProvisionalAcceptance(LazyModel):
     open: bool
     days: int | None = Field(default=None, description="the working days in which the missing documents must follow")
 
 
-class Commitment(BaseModel):
+class Commitment(LazyModel):
     """Notification and commitment (告知承诺): applicants may declare that they meet a requirement, instead of proving
     it."""
 
@@ -239,7 +240,7 @@ class Commitment(BaseModel):
     )
 
 
-class FetchedDocument(BaseModel):
+class FetchedDocument(LazyModel):
     document: str
     name: LanguageText
     # the code of a document type
@@ -253,12 +254,12 @@ class FetchedDocument(BaseModel):
     )
 
 
-class Age(BaseModel):
+class Age(LazyModel):
     from_: int | None = Field(default=None, alias="from")
     to: int | None = None
 
 
-class Condition(BaseModel):
+class Condition(LazyModel):
     """A condition for applying. It is only shown to people and refuses nothing: the department decides."""
 
     field: str | None = Field(default=None, description="the date field of the form that the condition depends on")
@@ -269,7 +270,7 @@ class Condition(BaseModel):
     otherwise: LanguageText = Field(description="what to do if the condition is not met")
 
 
-class Contact(BaseModel):
+class Contact(LazyModel):
     address: LanguageText | None
     phone: str | None
     hours: LanguageText | None = Field(description="the opening hours, in words")
@@ -280,17 +281,17 @@ class HallContact(Contact):
     name: LanguageText
 
 
-class Contacts(BaseModel):
+class Contacts(LazyModel):
     office: Contact = Field(description="the department in the item's region")
     halls: list[HallContact] = Field(description="the halls of that region, the nearest first")
 
 
-class After(BaseModel):
+class After(LazyModel):
     items: list[str]
     days: int
 
 
-class Offered(BaseModel):
+class Offered(LazyModel):
     """Describes to whom the home page recommends the item: people from a certain age, or people who recently got an
     approval for one of certain items."""
 
@@ -298,7 +299,7 @@ class Offered(BaseModel):
     after: After | None = None
 
 
-class ItemPerson(BaseModel):
+class ItemPerson(LazyModel):
     """Somebody whom the form asks about. `name`, `id_number`, `birth_date` and `sex` are the fields for these."""
 
     name: str | None = None
@@ -309,14 +310,14 @@ class ItemPerson(BaseModel):
     older_than: str | None = Field(default=None, description="another one of these people, a generation younger")
 
 
-class CountedAnswers(BaseModel):
+class CountedAnswers(LazyModel):
     answers: list[str] = Field(
         description="fields of the form whose answers together count only once. `group.column` counts in each row"
     )
     shared_as: str | None = Field(default=None, description="items with the same word here share these answers")
 
 
-class ShortWay(BaseModel):
+class ShortWay(LazyModel):
     """A short way to apply on the pages. The platform gets the answers from registers, and the applicant checks them on
     a single page and files the application there."""
 
@@ -330,19 +331,19 @@ class ShortWay(BaseModel):
     )
 
 
-class Wishes(BaseModel):
+class Wishes(LazyModel):
     """Good wishes for the applicant, after the filing (`sent`) and after an approval (`granted`)."""
 
     sent: LanguageText | None = None
     granted: LanguageText | None = None
 
 
-class ItemSituation(BaseModel):
+class ItemSituation(LazyModel):
     code: str
     name: LanguageText
 
 
-class ItemGuide(BaseModel):
+class ItemGuide(LazyModel):
     """What the service guide (办事指南) says in its own words. It is only shown."""
 
     audience: LanguageText | None = Field(default=None, description="for whom the service is")
@@ -356,17 +357,17 @@ class ItemGuide(BaseModel):
     complaints: LanguageText | None = Field(default=None, description="where to complain")
 
 
-class ItemWithdrawal(BaseModel):
+class ItemWithdrawal(LazyModel):
     successor: NamedItem | None = Field(description="the item that people use instead")
 
 
-class ItemSite(BaseModel):
+class ItemSite(LazyModel):
     url: str = Field(description="the page of the service there")
     name: LanguageText
     client: str | None = Field(default=None, description="its OAuth client, if people sign in there with this platform")
 
 
-class Item(BaseModel):
+class Item(LazyModel):
     code: str
     version: int | None = None
     online: bool | None = Field(default=None, description="whether people can apply for it here")
@@ -513,7 +514,7 @@ class DoneElsewhere(Contact):
     )
 
 
-class ItemList(BaseModel):
+class ItemList(LazyModel):
     """Items, each with the members that a list shows."""
 
     items: list[Item]

@@ -12,7 +12,6 @@ from typing import Annotated, Any, Final, Literal
 from fastapi import Header, Query
 from pydantic import (
     AfterValidator,
-    BaseModel,
     BeforeValidator,
     ConfigDict,
     Field,
@@ -22,6 +21,7 @@ from pydantic import (
 from pydantic.config import JsonDict
 from pydantic_core import PydanticCustomError
 
+from gateway.api.lazy_model import LazyModel
 from gateway.web.input_limits import MAX_COMMENT, MAX_DEPTH, MAX_NOTE, MAX_PICTURES
 from onehall.contracts import typed
 
@@ -116,7 +116,7 @@ def values_of(values: list[str] | None) -> tuple[str, ...] | None:
     return tuple(dict.fromkeys(filter(None, values or ()))) or None
 
 
-class Body(BaseModel):
+class Body(LazyModel):
     """The body of a request. An unknown name is refused, because it is probably a typing error. So is a number in
     quotes."""
 
@@ -137,7 +137,7 @@ class Body(BaseModel):
 
 
 # one validation error of a request, with its location
-class WrongPlace(BaseModel):
+class WrongPlace(LazyModel):
     pointer: str | None = Field(default=None, description="the place in the body, as a JSON pointer (RFC 6901)")
     parameter: str | None = None
     detail: str
@@ -148,7 +148,7 @@ class WrongPlace(BaseModel):
     )
 
 
-class CaseChange(BaseModel):
+class CaseChange(LazyModel):
     """An entry in the history of a case."""
 
     sequence: int
@@ -157,7 +157,7 @@ class CaseChange(BaseModel):
     actor: str = Field(description="a role, such as `officer` or `citizen`")
 
 
-class Problem(BaseModel):
+class Problem(LazyModel):
     """An error (RFC 9457). Some errors have more members, such as `revision` or `limit`."""
 
     model_config = ConfigDict(extra="allow")

@@ -20,10 +20,10 @@ _RARE = {
 _NAMEKO = {"nameko", "eventlet", "kombu"}
 _DOCUMENTS = {"PIL", "pypdfium2", "typst", "segno"}
 _WORKER = _NAMEKO | _DOCUMENTS | {"fastapi"}
-_SERVICE = _DOCUMENTS | {"fastapi", "gateway", "OpenSSL", "pika"}
+_SERVICE = _DOCUMENTS | {"fastapi", "gateway", "OpenSSL", "pika", "dns"}
 
 PROCESSES = {
-    "gateway": ("gateway.server.main", _NAMEKO | {"services", "sqlalchemy", "pypdfium2", "typst"}),
+    "gateway": ("gateway.server.main", _NAMEKO | {"services", "sqlalchemy", "pypdfium2", "typst", "aio_pika"}),
     "gateway.official_seals": ("gateway.official_seals.main", _WORKER | {"services", "sqlalchemy", "gateway.printing"}),
     "chassis.relay": ("chassis.relay.main", _WORKER | {"services", "sqlalchemy", "cryptography"}),
     "chassis.webhooks": ("chassis.webhooks.main", _WORKER | {"services", "sqlalchemy"}),

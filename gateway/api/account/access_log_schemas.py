@@ -5,11 +5,13 @@ from __future__ import annotations
 from datetime import datetime
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import Field
+
+from gateway.api.lazy_model import LazyModel
 
 
 # a citizen's report about a data access (a "look") in their access log
-class LookReport(BaseModel):
+class LookReport(LazyModel):
     state: str = Field(description="`open`, or `answered` by an auditor")
     reported_at: datetime
     due_at: datetime
@@ -18,7 +20,7 @@ class LookReport(BaseModel):
     answer: str | None
 
 
-class AccessEntry(BaseModel):
+class AccessEntry(LazyModel):
     id: UUID
     at: datetime
     role: str = Field(
@@ -47,6 +49,6 @@ class AccessEntry(BaseModel):
     )
 
 
-class AccessLog(BaseModel):
+class AccessLog(LazyModel):
     items: list[AccessEntry]
     next: str | None

@@ -5,29 +5,30 @@ from __future__ import annotations
 from typing import Annotated, Literal
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import companies
 from chassis.domain.responses.companies import MAX_ADDRESS, MAX_ITEMS, MAX_NAME
 from gateway.api.account.mandate_schemas import Who
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Text
 
 
 @describes(companies.Membership)
-class Membership(BaseModel): ...
+class Membership(LazyModel): ...
 
 
 @describes(companies.Memberships)
-class Memberships(BaseModel): ...
+class Memberships(LazyModel): ...
 
 
 @describes(companies.Member)
-class CompanyMember(BaseModel): ...
+class CompanyMember(LazyModel): ...
 
 
 @describes(companies.CompanyView)
-class Company(BaseModel): ...
+class Company(LazyModel): ...
 
 
 class MemberInvitation(Body):
@@ -36,7 +37,7 @@ class MemberInvitation(Body):
     items: list[Code] = Field(default=[], max_length=MAX_ITEMS, description="restricts a handler; empty for all")
 
 
-class InvitedMember(BaseModel):
+class InvitedMember(LazyModel):
     id: UUID
 
 
@@ -47,4 +48,4 @@ class BusinessLicence(Body):
 
 
 @describes(companies.Confirmation, without={"changes"})
-class ConfirmedCompany(BaseModel): ...
+class ConfirmedCompany(LazyModel): ...

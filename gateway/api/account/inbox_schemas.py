@@ -6,9 +6,10 @@ from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import LanguageText
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, Code, Language
 
 
@@ -69,7 +70,7 @@ class Preferences(Body):
     )
 
 
-class InboxEntry(BaseModel):
+class InboxEntry(LazyModel):
     id: UUID
     at: datetime
     event: str
@@ -84,6 +85,6 @@ class InboxEntry(BaseModel):
     )
 
 
-class Inbox(BaseModel):
+class Inbox(LazyModel):
     items: list[InboxEntry]
     next: str | None

@@ -6,9 +6,10 @@ from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses.guardianships import Proof
+from gateway.api.lazy_model import LazyModel
 from gateway.api.person_id_schemas import IdentityDocument
 from gateway.api.schemas import DAY_FORMAT, Body, Code, Text
 
@@ -25,7 +26,7 @@ class MandateGrant(Body):
     until: Day = Field(description="the last day, at most a year from now")
 
 
-class Mandate(BaseModel):
+class Mandate(LazyModel):
     id: UUID
     kind: Literal["authorisation", "guardianship"]
     name: str | None = Field(
@@ -41,7 +42,7 @@ class Mandate(BaseModel):
     ended_by: str | None
 
 
-class Mandates(BaseModel):
+class Mandates(LazyModel):
     given: list[Mandate]
     received: list[Mandate]
 
@@ -68,7 +69,7 @@ class Confirmation(Body):
     )
 
 
-class ConfirmedGuardianship(BaseModel):
+class ConfirmedGuardianship(LazyModel):
     id: UUID
     ends_at: datetime
     status: Literal["waiting", "live"]
@@ -83,7 +84,7 @@ class ProofRead(Body):
     proof: Proof
 
 
-class WaitingGuardianship(BaseModel):
+class WaitingGuardianship(LazyModel):
     id: UUID
     ward: str = Field(description="the name, masked")
     guardian: str = Field(description="the name, masked")
@@ -93,6 +94,6 @@ class WaitingGuardianship(BaseModel):
     can_countersign: bool = Field(description="false for the clerk who has recorded it")
 
 
-class WaitingGuardianships(BaseModel):
+class WaitingGuardianships(LazyModel):
     items: list[WaitingGuardianship]
     next: str | None = Field(description="the `cursor` of the next page")

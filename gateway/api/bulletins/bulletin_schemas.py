@@ -6,14 +6,15 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
-from pydantic import AnyUrl, BaseModel, Field
+from pydantic import AnyUrl, Field
 
 from chassis.domain.responses import LanguageText
+from gateway.api.lazy_model import LazyModel
 
 BulletinKind = Literal["policy", "procedure", "news", "notice", "change"]
 
 
-class BulletinFacts(BaseModel):
+class BulletinFacts(LazyModel):
     id: UUID
     status: Literal["published", "withdrawn"]
     kind: BulletinKind = Field(description="`change` reports a change of a service, and is written by the platform")
@@ -29,12 +30,12 @@ class BulletinFacts(BaseModel):
     reason: str | None = Field(description="why it was withdrawn")
 
 
-class TitleAndSummary(BaseModel):
+class TitleAndSummary(LazyModel):
     title: str
     summary: str
 
 
-class BulletinFile(BaseModel):
+class BulletinFile(LazyModel):
     id: UUID
     kind: Literal["picture", "video", "attachment"]
     url: AnyUrl = Field(description="the file itself; it needs no token, and supports range requests")
@@ -52,28 +53,28 @@ class BulletinEntry(BulletinFacts):
     files: list[BulletinFile] = Field(description="what the department has uploaded")
 
 
-class BulletinList(BaseModel):
+class BulletinList(LazyModel):
     items: list[BulletinEntry]
     next: str | None
 
 
-class TitleAndText(BaseModel):
+class TitleAndText(LazyModel):
     title: str
     text: str = Field(description="plain text, with an empty line between paragraphs")
 
 
-class BulletinItem(BaseModel):
+class BulletinItem(LazyModel):
     code: str
     name: LanguageText
 
 
-class BulletinLink(BaseModel):
+class BulletinLink(LazyModel):
     kind: Literal["picture", "video", "attachment"]
     url: str
     name: str
 
 
-class BulletinVersion(BaseModel):
+class BulletinVersion(LazyModel):
     version: int
     published_at: datetime
 

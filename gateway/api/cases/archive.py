@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import Annotated, Any, Final
 
 from fastapi import Depends, Query, Request, Security
-from pydantic import BaseModel
 from starlette.responses import Response
 
 from chassis.domain import case_record
 from chassis.domain.case_record import EndedCases
 from gateway.api.authentication import Services, get_archivist
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, Language, Text
@@ -30,11 +30,11 @@ _ZIP: Final[dict[int | str, dict[str, Any]]] = {
 
 
 @describes(case_record.EndedCase)
-class EndedCase(BaseModel): ...
+class EndedCase(LazyModel): ...
 
 
 @describes(EndedCases)
-class EndedCaseList(BaseModel): ...
+class EndedCaseList(LazyModel): ...
 
 
 async def _find_batch(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Annotated, Any, Final, Literal
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.filing_options import FilingOptions
 from chassis.domain.responses import LanguageText, offices, result_paper, tasks
@@ -16,6 +16,7 @@ from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom, dump_for_wh
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.cases.result_edit_schemas import ResultEdits
 from gateway.api.counter.presence_schemas import NewPerson
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, Note, Text, Version
 from onehall.contracts import identity_verification
@@ -258,17 +259,17 @@ class CaseAction(Body):
 
 
 @describes(responses.DueView)
-class Due(BaseModel):
+class Due(LazyModel):
     """The time limit of a case. `on` is the last day of the promised limit, and `statutory_on` that of the statutory
     one. `days_left` is only set while the time limit is paused (`stopped`)."""
 
 
-class JointName(BaseModel):
+class JointName(LazyModel):
     number: str
     item_name: LanguageText
 
 
-class UnusedConsent(BaseModel):
+class UnusedConsent(LazyModel):
     """A document that the applicant has to hand in, because the platform cannot use the consent to get it from its
     issuer."""
 
@@ -287,7 +288,7 @@ class UnusedConsent(BaseModel):
     detail: LanguageText = Field(description="the reason in words, and what the applicant can do")
 
 
-class Repeat(BaseModel):
+class Repeat(LazyModel):
     """Another case in which answers are the same that may count only once, such as the number of an invoice. It is
     open, or was approved and its result is valid. An approved payment counts whatever became of its case."""
 
@@ -305,14 +306,14 @@ class Repeat(BaseModel):
     valid_until: date | None
 
 
-class CaseReference(BaseModel):
+class CaseReference(LazyModel):
     """A number that a department's own system or a partner has for the case."""
 
     owner: str = Field(description="the department, or the partner")
     reference: str
 
 
-class CaseReferences(BaseModel):
+class CaseReferences(LazyModel):
     items: list[CaseReference]
     next: str | None
 
@@ -321,7 +322,7 @@ class NewReference(Body):
     reference: Annotated[Text, Field(min_length=1, max_length=100, description="the number in your own system")]
 
 
-class StillMissing(BaseModel):
+class StillMissing(LazyModel):
     """Something that the applicant still has to add to the case."""
 
     document: str | None = Field(description="the code of a document of the item: upload a file for it")
@@ -330,7 +331,7 @@ class StillMissing(BaseModel):
     text: str | None = Field(description="what staff have written about it")
 
 
-class Doubt(BaseModel):
+class Doubt(LazyModel):
     """A plausibility warning: an answer of the form that cannot be true, or that only fills a gap. The applicant was
     asked about it on our own pages. Ask them, or compare it with the documents."""
 
@@ -343,43 +344,43 @@ class Doubt(BaseModel):
 
 
 @describes(tasks.Task)
-class Task(BaseModel):
+class Task(LazyModel):
     kind: str = Field(examples=["correct", "supply", "step", "question"])
 
 
 @describes(identity_verification.Verification)
-class IdentityVerification(BaseModel):
+class IdentityVerification(LazyModel):
     method: str = Field(examples=["registry", "upstream", "counter", "partner"])
 
 
 @describes(identity_verification.Person)
-class FilingPerson(BaseModel): ...
+class FilingPerson(LazyModel): ...
 
 
 @describes(identity_verification.FiledBy)
-class FiledBy(BaseModel): ...
+class FiledBy(LazyModel): ...
 
 
 @describes(identity_verification.Party)
-class Party(BaseModel): ...
+class Party(LazyModel): ...
 
 
 @describes(offices.Office)
-class CaseOffice(BaseModel):
+class CaseOffice(LazyModel):
     """A department in one region."""
 
 
 @describes(offices.CaseOffices)
-class CaseOffices(BaseModel): ...
+class CaseOffices(LazyModel): ...
 
 
 @describes(result_paper.CollectionPlace)
-class CollectionPlace(BaseModel):
+class CollectionPlace(LazyModel):
     """A hall, or the deciding office if it has none. What the city's directory lacks is null."""
 
 
 @describes(result_paper.ResultPaper)
-class ResultPaper(BaseModel): ...
+class ResultPaper(LazyModel): ...
 
 
 _UNPUBLISHED_IN_CASE: Final = {
@@ -407,7 +408,7 @@ _UNPUBLISHED_IN_CASE: Final = {
     without=_UNPUBLISHED_IN_CASE,
     optional={"tasks", "appointment_on"},
 )
-class Case(BaseModel):
+class Case(LazyModel):
     awaits_applicant: bool = False
     # the service has these as untyped dictionaries
     joint_case: JointName | None = None
@@ -424,7 +425,7 @@ class Case(BaseModel):
 
 
 @describes(responses.CaseList)
-class CaseList(BaseModel): ...
+class CaseList(LazyModel): ...
 
 
 class ReadCase(Body):
@@ -451,7 +452,7 @@ class CaseAssignment(Body):
     )
 
 
-class AssignedCases(BaseModel):
+class AssignedCases(LazyModel):
     given: dict[str, int] = Field(description="account -> the number of cases that it got")
     left: list[str] = Field(
         description="cases that were not assigned: they have changed since you read them, or none of these colleagues"
@@ -460,17 +461,17 @@ class AssignedCases(BaseModel):
     next: str | None = Field(description="the `cursor` for the next call, since one call assigns 100 cases at most")
 
 
-class NextCase(BaseModel):
+class NextCase(LazyModel):
     number: str | None = Field(description="null if no case waits")
 
 
 @describes(responses.CasesOfPerson)
-class PersonCases(BaseModel): ...
+class PersonCases(LazyModel): ...
 
 
 @describes(responses.HistoryEntry, without=UNPUBLISHED_IN_HISTORY)
-class HistoryEntry(BaseModel): ...
+class HistoryEntry(LazyModel): ...
 
 
 @describes(responses.History)
-class History(BaseModel): ...
+class History(LazyModel): ...

@@ -5,13 +5,14 @@ from __future__ import annotations
 from typing import Annotated, Literal, cast
 
 from fastapi import Path, Security
-from pydantic import BaseModel, Field
+from pydantic import Field
 from starlette.responses import Response
 
 from chassis.domain.external_sites import MAX_URL_LENGTH
 from chassis.domain.responses import external_cases
 from chassis.domain.responses.cases import CaseStatus, Decision
 from gateway.api.authentication import Services, get_actor
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import TIME_FORMAT, Body, Code, Text
@@ -53,7 +54,7 @@ class CaseReport(Body):
 
 
 @describes(external_cases.ExternalReceipt)
-class ReportReceipt(BaseModel):
+class ReportReceipt(LazyModel):
     """What is stored after a report."""
 
     status: CaseStatus

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Final
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import for_whom as responses
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Text
 
@@ -47,12 +48,12 @@ def dump_for_whom(for_whom: NewForWhom | None) -> dict[str, Any] | None:
 
 
 @describes(responses.NamedPersonView)
-class NamedPerson(BaseModel): ...
+class NamedPerson(LazyModel): ...
 
 
 @describes(responses.NamedAccountView)
-class NamedAccount(BaseModel): ...
+class NamedAccount(LazyModel): ...
 
 
 @describes(responses.ForWhomView)
-class ForWhom(BaseModel): ...
+class ForWhom(LazyModel): ...

@@ -5,10 +5,12 @@ from __future__ import annotations
 from datetime import datetime
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import Field
+
+from gateway.api.lazy_model import LazyModel
 
 
-class SentMessage(BaseModel):
+class SentMessage(LazyModel):
     id: UUID
     at: datetime = Field(description="when the message was written")
     event: str = Field(description="the event that the message is about")
@@ -34,5 +36,5 @@ class SentMessage(BaseModel):
     next_try: datetime | None
 
 
-class SentMessages(BaseModel):
+class SentMessages(LazyModel):
     items: list[SentMessage]

@@ -2,31 +2,30 @@
 
 from __future__ import annotations
 
-from pydantic import BaseModel
-
 from chassis.domain.responses import external_cases as responses
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 
 
 @describes(responses.ReportingSite)
-class ReportingSite(BaseModel):
+class ReportingSite(LazyModel):
     """The site that has reported a case."""
 
 
 @describes(responses.ExternalStep)
-class ExternalCaseStep(BaseModel):
+class ExternalCaseStep(LazyModel):
     """A status that the case has reached."""
 
 
 @describes(responses.ExternalCaseRow)
-class ListedExternalCase(BaseModel):
+class ListedExternalCase(LazyModel):
     """A case that another site has reported. The platform has not checked it."""
 
 
 @describes(responses.ExternalCaseView)
-class ExternalCase(BaseModel):
+class ExternalCase(LazyModel):
     """A case that another site has reported, with its steps."""
 
 
 @describes(responses.ExternalCaseList)
-class ExternalCaseList(BaseModel): ...
+class ExternalCaseList(LazyModel): ...

@@ -5,19 +5,20 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Literal
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses.cases import Outcome
 from gateway.api.cases.case_schemas import TASKS, Due, ResultPaper, Task
+from gateway.api.lazy_model import LazyModel
 
 
-class ProgressEntry(BaseModel):
+class ProgressEntry(LazyModel):
     at: datetime
     event: str
 
 
-class Progress(BaseModel):
+class Progress(LazyModel):
     number: str
     item: str
     item_name: LanguageText

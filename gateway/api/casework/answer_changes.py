@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from pydantic import BaseModel
 from starlette.responses import Response
 
 from chassis.domain.responses import form_versions
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.parameters import Purpose
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.http.json_response import JSONResponse
@@ -17,12 +17,12 @@ router = make_router("cases", "/cases")
 
 
 @describes(form_versions.AnswerChange)
-class AnswerChange(BaseModel):
+class AnswerChange(LazyModel):
     """A correction that has changed answers, or may have."""
 
 
 @describes(form_versions.AnswerChangeList)
-class AnswerChanges(BaseModel): ...
+class AnswerChanges(LazyModel): ...
 
 
 @router.get("/{number:code}/answer-changes", response_model=AnswerChanges)

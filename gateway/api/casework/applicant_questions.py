@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from fastapi import Request
-from pydantic import BaseModel, Field
+from pydantic import Field
 from starlette.responses import Response
 
 from chassis.domain.responses import case_file
@@ -13,6 +13,7 @@ from gateway.api.cases.case_schemas import UNPUBLISHED_IN_HISTORY
 from gateway.api.cases.official_schemas import OFFICIAL, Official
 from gateway.api.cases.parameters import Purpose
 from gateway.api.documents.document_schemas import File
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.results.results import FILE_FORM
 from gateway.api.router_factory import make_router
@@ -39,12 +40,12 @@ class ApplicantAnswer(Body):
 
 
 @describes(case_file.QuestionEntry, without=UNPUBLISHED_IN_HISTORY)
-class QuestionEntry(BaseModel):
+class QuestionEntry(LazyModel):
     """A question (`question.asked`) or an answer (`question.answered`). Its text is `note`."""
 
 
 @describes(case_file.QuestionThread, without={"may_ask", "may_answer"})
-class QuestionThread(BaseModel): ...
+class QuestionThread(LazyModel): ...
 
 
 @router.get("/{number:code}/questions", response_model=QuestionThread)

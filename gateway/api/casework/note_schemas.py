@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from gateway.api.cases.official_schemas import OFFICIAL, Official
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, Note
 
 
@@ -15,7 +16,7 @@ class CaseNoteWriting(Body):
     official: Official | None = Field(default=None, description=OFFICIAL)
 
 
-class CaseNote(BaseModel):
+class CaseNote(LazyModel):
     at: datetime
     role: str = Field(description="the role of whoever has written it")
     department: str | None
@@ -24,5 +25,5 @@ class CaseNote(BaseModel):
     name: str | None = Field(description="the colleague's name, if it is somebody of your own department")
 
 
-class CaseNotes(BaseModel):
+class CaseNotes(LazyModel):
     items: list[CaseNote]

@@ -6,9 +6,10 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from gateway.api.cases.case_schemas import Case
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, Code, Note
 
 Act = Literal["reopen", "revoke", "untrue"]
@@ -22,11 +23,11 @@ class SecondOfficerAsking(Body):
     note: Note = Field(description="why. The applicant reads this when a colleague has confirmed it")
 
 
-class NewSecondOfficerRequest(BaseModel):
+class NewSecondOfficerRequest(LazyModel):
     id: UUID
 
 
-class SecondOfficerRequest(BaseModel):
+class SecondOfficerRequest(LazyModel):
     id: UUID
     act: Act
     reason: str | None
@@ -42,6 +43,6 @@ class CaseToConfirm(Case):
     request: SecondOfficerRequest
 
 
-class CasesToConfirm(BaseModel):
+class CasesToConfirm(LazyModel):
     items: list[CaseToConfirm]
     next: str | None

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from fastapi import Request
-from pydantic import BaseModel, Field
+from pydantic import Field
 from starlette.responses import Response
 
 from chassis.domain.responses import form_versions
@@ -13,6 +13,7 @@ from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_fo
 from gateway.api.cases.official_schemas import OFFICIAL, Official
 from gateway.api.cases.parameters import Purpose
 from gateway.api.documents.document_schemas import File
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.results.results import FILE_FORM
 from gateway.api.router_factory import make_router
@@ -33,17 +34,17 @@ class StepAnswers(Body):
 
 
 @describes(form_versions.AnswersSince)
-class AnswersSince(BaseModel):
+class AnswersSince(LazyModel):
     """Whether the applicant's answers are still those that a record was about."""
 
 
 @describes(StepRecordView, without={"removable"})
-class StepRecord(BaseModel):
+class StepRecord(LazyModel):
     """The answers and files of one pass through a step."""
 
 
 @describes(StepRecordList)
-class StepRecords(BaseModel): ...
+class StepRecords(LazyModel): ...
 
 
 @router.get("/{number:code}/steps", response_model=StepRecords)

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
+from gateway.api.lazy_model import LazyModel
 from gateway.api.person_id_schemas import IdentityDocument
 from gateway.api.schemas import Body, Text
 
@@ -44,7 +45,7 @@ class CardSeen(Body):
     )
 
 
-class AssuranceRaised(BaseModel):
+class AssuranceRaised(LazyModel):
     name: str = Field(description="masked", examples=["陈*明"])
     level: int = Field(description="3, or 2 if the citizen has not read out a code from the account's phone")
     joined: bool = Field(

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
+from gateway.api.lazy_model import LazyModel
 from gateway.api.person_id_schemas import IdentityDocument
 from gateway.api.schemas import Body, Text
 
@@ -33,11 +34,11 @@ class CodeSending(Body):
     phone: Annotated[Text, Field(min_length=1, max_length=40)]
 
 
-class CodeSent(BaseModel):
+class CodeSent(LazyModel):
     challenge: str
 
 
-class PresenceProof(BaseModel):
+class PresenceProof(LazyModel):
     presence_token: str
     expires_in: int = Field(description="the seconds for which the token is valid")
     name: str = Field(description="masked", examples=["陈*明"])

@@ -6,9 +6,10 @@ from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import LanguageText
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, Code, Language, Note, Text
 
 TextUse = Literal["correction", "approval", "refusal", "answer"]
@@ -37,7 +38,7 @@ class StandardTextWriting(Body):
     )
 
 
-class StandardText(BaseModel):
+class StandardText(LazyModel):
     id: UUID
     texts: dict[Language, StandardTextWords]
     item: str | None
@@ -48,7 +49,7 @@ class StandardText(BaseModel):
     changed_by: str | None = Field(description="the name of the person who changed it last, if it is known")
 
 
-class StandardTextList(BaseModel):
+class StandardTextList(LazyModel):
     items: list[StandardText]
     next: str | None
     may_write: bool = Field(description="whether the caller may add, change and remove them")

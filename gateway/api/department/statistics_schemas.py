@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import LanguageText
+from gateway.api.lazy_model import LazyModel
 
 
-class Counts(BaseModel):
+class Counts(LazyModel):
     """The number of cases that were filed, approved and so on. A decision that was revoked by reopening the case is not
     counted. What was done counts for the department that was responsible then."""
 
@@ -72,7 +73,7 @@ class ItemTimes(Times):
     )
 
 
-class OpenCases(BaseModel):
+class OpenCases(LazyModel):
     """The cases that the department handles now, including those that were passed to it or that it has inherited."""
 
     open: int
@@ -80,7 +81,7 @@ class OpenCases(BaseModel):
     due: dict[str, int]
 
 
-class EvidenceCounts(BaseModel):
+class EvidenceCounts(LazyModel):
     """The requests for evidence that a department got because it has the documents. If a document was requested several
     times, only the last request counts."""
 
@@ -104,7 +105,7 @@ class EvidenceFigures(EvidenceCounts):
     papers: list[PaperCounts]
 
 
-class CaseStatistics(BaseModel):
+class CaseStatistics(LazyModel):
     department: str | None
     region: str | None = None
     region_name: LanguageText | None = None

@@ -6,9 +6,10 @@ from datetime import datetime
 from typing import Annotated, Any, Literal
 from uuid import UUID
 
-from pydantic import AnyUrl, BaseModel, BeforeValidator, ConfigDict, Field, WithJsonSchema
+from pydantic import AnyUrl, BeforeValidator, ConfigDict, Field, WithJsonSchema
 from pydantic.types import JsonValue
 
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import TIME_FORMAT, Body, Code, Text
 from onehall.contracts.filters import ANY, MOST_VALUES, TYPES
 
@@ -143,7 +144,7 @@ class ReplayRequest(Body):
     until: Time | None = Field(default=None, description="a later time in the past; the present if you leave it out")
 
 
-class Replay(BaseModel):
+class Replay(LazyModel):
     model_config = ConfigDict(json_schema_extra={"examples": [_REPLAY]})
 
     id: UUID = Field(description="the id that each repeated message has in its header `onehall-replay`")
@@ -153,7 +154,7 @@ class Replay(BaseModel):
     remaining: int = Field(description="how many events of the whole history must still be checked against the filter")
 
 
-class ReplayList(BaseModel):
+class ReplayList(LazyModel):
     items: list[Replay]
     next: str | None
 
@@ -172,7 +173,7 @@ class SettlingRequest(Body):
     )
 
 
-class Settling(BaseModel):
+class Settling(LazyModel):
     model_config = ConfigDict(json_schema_extra={"examples": [_SETTLING]})
 
     id: UUID
@@ -189,7 +190,7 @@ class TriggerRequest(Body):
     type: Code = Field(description="any type that can be subscribed to, even if the filter does not name it")
 
 
-class Triggered(BaseModel):
+class Triggered(LazyModel):
     model_config = ConfigDict(json_schema_extra={"examples": [_TRIGGERED]})
 
     type: str
@@ -200,7 +201,7 @@ class Triggered(BaseModel):
     )
 
 
-class Subscription(BaseModel):
+class Subscription(LazyModel):
     model_config = ConfigDict(json_schema_extra={"examples": [_SUBSCRIPTION]})
 
     id: UUID
@@ -234,6 +235,6 @@ class Subscription(BaseModel):
     )
 
 
-class SubscriptionList(BaseModel):
+class SubscriptionList(LazyModel):
     items: list[Subscription]
     next: str | None

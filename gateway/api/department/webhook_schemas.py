@@ -6,12 +6,14 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
-from pydantic import AnyUrl, BaseModel, Field
+from pydantic import AnyUrl, Field
+
+from gateway.api.lazy_model import LazyModel
 
 DeliveryStatus = Literal["pending", "delivered", "failed"]
 
 
-class Webhook(BaseModel):
+class Webhook(LazyModel):
     url: AnyUrl
     status: Literal["active", "resting", "disabled"] = Field(
         description="`resting`: waiting after failures; `disabled`: paused by you, or stopped after the response 410"
@@ -26,12 +28,12 @@ class Webhook(BaseModel):
     failed: int = Field(description="events whose delivery was given up. You can send them again")
 
 
-class Secret(BaseModel):
+class Secret(LazyModel):
     secret: str = Field(description="`whsec_...`; only shown in this response")
     former_until: datetime = Field(description="how long the previous secret signs events as well")
 
 
-class Attempt(BaseModel):
+class Attempt(LazyModel):
     id: int
     at: datetime
     status_code: int | None
@@ -46,12 +48,12 @@ class Attempt(BaseModel):
     sequence: int
 
 
-class AttemptList(BaseModel):
+class AttemptList(LazyModel):
     items: list[Attempt]
     next: str | None
 
 
-class Delivery(BaseModel):
+class Delivery(LazyModel):
     id: int
     event_id: UUID
     replay: str | None = Field(description="the id of the replay, if the event was sent again from the history")
@@ -65,11 +67,11 @@ class Delivery(BaseModel):
     finished_at: datetime | None
 
 
-class DeliveryList(BaseModel):
+class DeliveryList(LazyModel):
     items: list[Delivery]
     next: str | None
 
 
-class TestEvent(BaseModel):
+class TestEvent(LazyModel):
     id: int = Field(description="the id of the delivery, or 0 for a queue, which has no deliveries")
     event_id: UUID

@@ -5,9 +5,10 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Literal
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import LanguageText
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, Code, Note
 
 
@@ -22,7 +23,7 @@ class DeclarationCheck(Body):
     note: Note | None = Field(default=None, description="with `untrue`: what is not true. The applicant can read this")
 
 
-class Declared(BaseModel):
+class Declared(LazyModel):
     document: str
     words: LanguageText = Field(description="what the applicant has declared")
     at: datetime

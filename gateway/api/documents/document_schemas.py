@@ -4,40 +4,41 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import documents as responses
 from chassis.domain.responses.confirmations import ConfirmationView, OnlineFormView
 from gateway.api.documents.declaration_schemas import Declared
 from gateway.api.documents.evidence_schemas import Evidence
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Text
 from onehall.contracts.files import MAX_ABSENCE_REASON
 
 
 @describes(responses.AttachmentView)
-class File(BaseModel): ...
+class File(LazyModel): ...
 
 
 @describes(responses.DocumentView, optional={"legacy_types"})
-class AskedDocument(BaseModel): ...
+class AskedDocument(LazyModel): ...
 
 
 @describes(responses.OfferView)
-class DocumentOffer(BaseModel):
+class DocumentOffer(LazyModel):
     evidence: Evidence | None
 
 
 @describes(ConfirmationView)
-class FormConfirmation(BaseModel): ...
+class FormConfirmation(LazyModel): ...
 
 
 @describes(OnlineFormView)
-class OnlineForm(BaseModel): ...
+class OnlineForm(LazyModel): ...
 
 
 @describes(responses.DocumentsView)
-class Documents(BaseModel):
+class Documents(LazyModel):
     declared: list[Declared]
 
 

@@ -6,11 +6,12 @@ from datetime import date, datetime
 from typing import Annotated, Any, Literal
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import LanguageText, objections
 from chassis.domain.responses.documents import ChoiceView, RecordTerms
 from gateway.api.item_schemas import NamedItem
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.schemas import DAY_FORMAT, TIME_FORMAT, Body, Code, Form, Text
 
@@ -58,12 +59,12 @@ class EvidenceAnswer(Body):
     )
 
 
-class EvidenceState(BaseModel):
+class EvidenceState(LazyModel):
     id: UUID
     status: EvidenceStatus
 
 
-class ComparedField(BaseModel):
+class ComparedField(LazyModel):
     field: str
     title: LanguageText
     values: dict[str, LanguageText]
@@ -72,7 +73,7 @@ class ComparedField(BaseModel):
     found: str | None = Field(description="the value in the evidence")
 
 
-class EvidenceCheck(BaseModel):
+class EvidenceCheck(LazyModel):
     """The comparison of the evidence with the form. The case is not refused because of a difference."""
 
     fields: list[ComparedField]
@@ -80,7 +81,7 @@ class EvidenceCheck(BaseModel):
     reason: str | None = Field(description="the applicant's explanation of the differences")
 
 
-class Evidence(BaseModel):
+class Evidence(LazyModel):
     id: UUID | None
     document: str
     # the code of a document type
@@ -110,12 +111,12 @@ class Evidence(BaseModel):
 
 
 @describes(RecordTerms)
-class RecordConsent(BaseModel):
+class RecordConsent(LazyModel):
     """What of the applicant's record is stored with the case. Show it before you ask for consent."""
 
 
 @describes(ChoiceView)
-class DocumentChoice(BaseModel):
+class DocumentChoice(LazyModel):
     """One way to provide a document without an upload."""
 
 
@@ -128,11 +129,11 @@ class ChosenDocuments(Body):
 
 
 @describes(objections.DisputedField)
-class DisputedField(BaseModel): ...
+class DisputedField(LazyModel): ...
 
 
 @describes(objections.ObjectionView)
-class Objection(BaseModel):
+class Objection(LazyModel):
     """What the applicant says is wrong in a fetched document or record."""
 
 
@@ -160,7 +161,7 @@ class CheckedEvidence(Evidence):
     check: EvidenceCheck
 
 
-class EvidenceList(BaseModel):
+class EvidenceList(LazyModel):
     items: list[CheckedEvidence]
     next: str | None
 
@@ -174,12 +175,12 @@ class OwnEvidence(Evidence):
     consented_until: datetime | None
 
 
-class OwnEvidenceList(BaseModel):
+class OwnEvidenceList(LazyModel):
     items: list[OwnEvidence]
     next: str | None
 
 
-class ListedRequest(BaseModel):
+class ListedRequest(LazyModel):
     id: UUID
     number: str
     item: str
@@ -191,7 +192,7 @@ class ListedRequest(BaseModel):
     due_at: datetime | None
 
 
-class EvidenceRequestList(BaseModel):
+class EvidenceRequestList(LazyModel):
     items: list[ListedRequest]
     next: str | None
 

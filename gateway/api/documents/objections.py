@@ -6,12 +6,13 @@ from dataclasses import asdict
 from datetime import date
 from typing import Annotated
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 from starlette.responses import Response
 
 from chassis.domain.responses.objections import MAX_NOTE
 from gateway.api.authentication import CasesActor, Catalogue, Services
 from gateway.api.documents.evidence_schemas import Objection
+from gateway.api.lazy_model import LazyModel
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Body, Id, Text
 from gateway.http.json_response import JSONResponse
@@ -30,19 +31,19 @@ class NewObjection(Body):
     )
 
 
-class ObjectionMessage(BaseModel):
+class ObjectionMessage(LazyModel):
     id: str
     department: str = Field(description="the source, or else the front office that the operator has set")
     due_on: date | None
     text: str = Field(description="all that was sent")
 
 
-class ObjectionSource(BaseModel):
+class ObjectionSource(LazyModel):
     name: str
     phone: str | None
 
 
-class SavedObjection(BaseModel):
+class SavedObjection(LazyModel):
     objection: Objection
     source: ObjectionSource = Field(description="whom the applicant can contact if no message was sent")
     message: ObjectionMessage | None

@@ -5,9 +5,10 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Annotated, Any, Literal
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import LanguageText
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, CaseNumber, Code, Pictures, Text
 from gateway.web.input_limits import MAX_MESSAGE
 
@@ -97,7 +98,7 @@ class MessageAction(Body):
     )
 
 
-class MessageEntry(BaseModel):
+class MessageEntry(LazyModel):
     sequence: int
     at: datetime
     action: str
@@ -110,17 +111,17 @@ class MessageEntry(BaseModel):
     )
 
 
-class Identifying(BaseModel):
+class Identifying(LazyModel):
     looks_like: str
     words: str
 
 
-class MessageOffice(BaseModel):
+class MessageOffice(LazyModel):
     region: str
     name: LanguageText | None
 
 
-class ListedMessage(BaseModel):
+class ListedMessage(LazyModel):
     id: str
     kind: MessageKind
     status: MessageStatus
@@ -163,7 +164,7 @@ class Message(ListedMessage):
     )
 
 
-class MessageList(BaseModel):
+class MessageList(LazyModel):
     items: list[ListedMessage]
     next: str | None
     closed: dict[str, int] | None = Field(

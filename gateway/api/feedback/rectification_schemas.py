@@ -5,8 +5,9 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Annotated, Literal
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, Code, Text
 from gateway.web.input_limits import MAX_TEXT
 
@@ -28,7 +29,7 @@ class RectificationAction(Body):
     )
 
 
-class RectificationEntry(BaseModel):
+class RectificationEntry(LazyModel):
     sequence: int
     at: datetime | None = Field(description="null for actions of an anonymous author")
     action: str
@@ -38,7 +39,7 @@ class RectificationEntry(BaseModel):
     pictures: list[str] = Field(description="ids; read the pictures at `/pictures/{rectification}/{id}`")
 
 
-class Rectification(BaseModel):
+class Rectification(LazyModel):
     """A rectification: what a department does after a bad rating. The author of the rating gets fewer members than the
     department."""
 
@@ -80,6 +81,6 @@ class Rectification(BaseModel):
     history: list[RectificationEntry] | None = None
 
 
-class RectificationList(BaseModel):
+class RectificationList(LazyModel):
     items: list[Rectification]
     next: str | None

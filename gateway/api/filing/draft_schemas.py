@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import Annotated, Any
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.filing_options import FilingOptions
 from chassis.domain.responses import drafts as responses
 from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom, dump_for_whom
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Form
 
@@ -16,7 +17,7 @@ Revision = Annotated[int, Field(ge=0, le=2**31 - 1)]
 SaveId = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,64}(\.[0-9]{1,15})?$")]
 
 
-class KnownAnswers(BaseModel):
+class KnownAnswers(LazyModel):
     answers: dict[str, Any] = Field(description="field of the form -> its value, in the format of the form")
     sources: dict[str, responses.Source] = Field(
         description="field -> the source of its answer. Answers that a person has typed or changed are not listed"
@@ -89,15 +90,15 @@ class DraftSubmission(Body):
 
 
 @describes(responses.NewerVersion)
-class NewerForm(BaseModel): ...
+class NewerForm(LazyModel): ...
 
 
 @describes(responses.DraftSummary, responses.DraftRow)
-class ListedDraft(BaseModel): ...
+class ListedDraft(LazyModel): ...
 
 
 @describes(responses.DraftList)
-class DraftList(BaseModel): ...
+class DraftList(LazyModel): ...
 
 
 @describes(responses.DraftView)
@@ -105,7 +106,7 @@ class Draft(ListedDraft): ...
 
 
 @describes(responses.DraftConflict)
-class DraftConflict(BaseModel): ...
+class DraftConflict(LazyModel): ...
 
 
 @describes(responses.SavedDraft)

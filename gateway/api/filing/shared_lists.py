@@ -2,25 +2,26 @@
 
 from __future__ import annotations
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain import shared_option_lists
 from chassis.domain.responses import LanguageText
 from gateway import city
+from gateway.api.lazy_model import LazyModel
 from gateway.api.router_factory import make_router
 from onehall.contracts.errors import NotFound, ServiceUnavailable
 
 router = make_router("items", "/lists")
 
 
-class SharedListEntry(BaseModel):
+class SharedListEntry(LazyModel):
     value: str = Field(description="the answer in a form")
     label: LanguageText
     code: str | None = Field(description="its code in a standard, or in the city's other systems")
     is_closed: bool = Field(description="whether it is no longer offered. Cases may still have it")
 
 
-class SharedList(BaseModel):
+class SharedList(LazyModel):
     items: list[SharedListEntry]
 
 

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.places import contact_of
 from chassis.domain.responses import LanguageText
 from gateway import city
 from gateway.api.authentication import Services
 from gateway.api.item_schemas import HallContact
+from gateway.api.lazy_model import LazyModel
 from gateway.api.router_factory import make_router
 from gateway.usecases.halls import HallCalendars, calendars_of, departments_at, find_hall, map_url_of
 from onehall.contracts import city as directory
@@ -18,7 +19,7 @@ from onehall.contracts import city as directory
 router = make_router("halls", "/halls")
 
 
-class HallStatus(BaseModel):
+class HallStatus(LazyModel):
     is_open: bool
     closes_at: datetime | None = Field(description="until when it is open; null if it is closed, or always open")
     opens_at: datetime | None = Field(description="when it opens; null if it is open, or does not open within a year")
@@ -34,7 +35,7 @@ class Hall(HallContact):
     status: HallStatus | None = Field(description="whether it is open now; null if its hours are only known in words")
 
 
-class HallList(BaseModel):
+class HallList(LazyModel):
     items: list[Hall]
 
 

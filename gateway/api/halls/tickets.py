@@ -5,11 +5,12 @@ from __future__ import annotations
 from typing import Annotated, Literal
 
 from fastapi import Header, Path, Query, Request, Security
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import ConfigDict, Field
 
 from chassis.domain.responses import LanguageText, hall_board
 from chassis.domain.responses.queue_tickets import TicketView
 from gateway.api.authentication import Services, get_actor
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import DAY_FORMAT, Text
@@ -26,35 +27,35 @@ _LABEL = "what the counter's sign says, such as `A3`, if it is not just its numb
 
 
 @describes(hall_board.LineWait, optional={"outlook"})
-class HallLine(BaseModel):
+class HallLine(LazyModel):
     name: LanguageText
 
 
-class HallLineList(BaseModel):
+class HallLineList(LazyModel):
     items: list[HallLine]
 
 
 @describes(hall_board.BoardCall, optional={"counter_label"})
-class TicketCall(BaseModel): ...
+class TicketCall(LazyModel): ...
 
 
 @describes(hall_board.Board, without={"is_closed"})
-class HallBoard(BaseModel):
+class HallBoard(LazyModel):
     upcoming: list[str] = []
     missed: list[str] = []
 
 
-class TicketRequest(BaseModel):
+class TicketRequest(LazyModel):
     model_config = ConfigDict(extra="forbid", strict=True)
     line: str = Field(pattern="^[A-Z]$")
 
 
-class ArrivalRequest(BaseModel):
+class ArrivalRequest(LazyModel):
     model_config = ConfigDict(extra="forbid", strict=True)
     code: str = Field(max_length=64, description="what the QR code of the booking holds")
 
 
-class TicketReport(BaseModel):
+class TicketReport(LazyModel):
     model_config = ConfigDict(extra="forbid", strict=True)
     number: str = Field(pattern=_NUMBER, description="such as `A017`, `A1001` or `YA001`")
     line: str | None = Field(None, pattern="^[A-Z]$", description="needed if it is not the number's last letter")
@@ -65,20 +66,20 @@ class TicketReport(BaseModel):
 
 
 @describes(TicketView, without={"hall"}, optional={"counter_label", "starts_at", "outlook"})
-class Ticket(BaseModel):
+class Ticket(LazyModel):
     number: str
     url: str = Field(description="the ticket's page, to be printed as a QR code")
 
 
-class ArrivalList(BaseModel):
+class ArrivalList(LazyModel):
     items: list[Ticket]
 
 
 @describes(hall_board.BookedTime)
-class BookedTime(BaseModel): ...
+class BookedTime(LazyModel): ...
 
 
-class BookedTimeList(BaseModel):
+class BookedTimeList(LazyModel):
     items: list[BookedTime]
 
 

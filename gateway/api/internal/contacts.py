@@ -5,7 +5,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from pydantic import BaseModel
 from starlette.responses import Response
 
 from gateway.api.authentication import ContactsActor, Services
@@ -24,6 +23,7 @@ from gateway.api.internal.contact_schemas import (
     StandingQuestion,
     UnreachableMails,
 )
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.http.json_response import JSONResponse
@@ -152,7 +152,7 @@ async def take_reply(services: Services, _: ContactsActor, said: PhoneReply) -> 
 
 
 @describes(Unstaffed)
-class UnstaffedOffice(BaseModel):
+class UnstaffedOffice(LazyModel):
     """An office that has work and no officer."""
 
 

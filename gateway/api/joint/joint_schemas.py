@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Literal
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.filing_options import FilingOptions
 from chassis.domain.responses import LanguageText
@@ -14,6 +14,7 @@ from gateway.api.cases.case_schemas import TASKS, Due, HistoryEntry, Task, Unuse
 from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom, dump_for_whom
 from gateway.api.documents.document_schemas import Documents
 from gateway.api.item_schemas import ItemDocument, NamedItem
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, Code, Form, Ids
 
 
@@ -63,7 +64,7 @@ class JointAction(Body):
     form: Form | None = Field(default=None, description="with `correct`: the new form of a part that has not begun")
 
 
-class _Part(BaseModel):
+class _Part(LazyModel):
     item: str
     item_name: LanguageText
     state: str = Field(
@@ -82,7 +83,7 @@ class PartState(_Part):
     )
 
 
-class _Joint(BaseModel):
+class _Joint(LazyModel):
     number: str
     item: str
     item_name: LanguageText
@@ -100,7 +101,7 @@ class Joint(_Joint):
     parts: list[PartState]
 
 
-class JointList(BaseModel):
+class JointList(LazyModel):
     items: list[Joint]
     next: str | None
 
@@ -149,13 +150,13 @@ class JointHistoryEntry(PartEntry):
     item_name: LanguageText
 
 
-class DifferingField(BaseModel):
+class DifferingField(LazyModel):
     field: str = Field(description="a field of the joint item's form")
     title: LanguageText
     parts: list[str]
 
 
-class UnseenEvidence(BaseModel):
+class UnseenEvidence(LazyModel):
     number: str = Field(
         description="the number of the case at whose `/evidence/{document}` the applicant uses or declines it"
     )
@@ -164,7 +165,7 @@ class UnseenEvidence(BaseModel):
     paper_name: LanguageText
 
 
-class UnsettledEvidence(BaseModel):
+class UnsettledEvidence(LazyModel):
     number: str = Field(
         description="the number of the case at whose `/evidence/{document}` the applicant can consent to it"
     )

@@ -5,8 +5,9 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Annotated, Literal
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, Code, Comment, Pictures, Text
 from gateway.web.input_limits import MAX_WINDOW
 
@@ -36,7 +37,7 @@ class EncounterRatingGiving(ChangedRating):
     )
 
 
-class EncounterRating(BaseModel):
+class EncounterRating(LazyModel):
     """The rating of an encounter.
 
     `number`, `encounter` and `at` say which encounter it belongs to, and when it was given. An anonymous rating does
@@ -76,7 +77,7 @@ class ClosingRating(EncounterRating):
     at: datetime
 
 
-class Encounter(BaseModel):
+class Encounter(LazyModel):
     sequence: int
     event: str
     at: datetime
@@ -88,6 +89,6 @@ class Encounter(BaseModel):
     rating: EncounterRating | None
 
 
-class EncounterList(BaseModel):
+class EncounterList(LazyModel):
     items: list[Encounter]
     next: str | None

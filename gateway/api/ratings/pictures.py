@@ -5,10 +5,10 @@ from __future__ import annotations
 from uuid import UUID
 
 from fastapi import Request
-from pydantic import BaseModel
 from starlette.responses import Response
 
 from gateway.api.authentication import CasesActor, FileService, Services
+from gateway.api.lazy_model import LazyModel
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.files.download import show
@@ -37,7 +37,7 @@ _FORM = {
 }
 
 
-class Picture(BaseModel):
+class Picture(LazyModel):
     id: UUID
 
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 from starlette.responses import Response
 
 from gateway.api.authentication import Services
+from gateway.api.lazy_model import LazyModel
 from gateway.api.router_factory import make_router
 from gateway.http.json_response import JSONResponse
 from gateway.rpc.methods import rating
@@ -13,7 +14,7 @@ from gateway.rpc.methods import rating
 router = make_router("ratings", "/places")
 
 
-class RatedPlace(BaseModel):
+class RatedPlace(LazyModel):
     """A place where people are served without a case, and rate their visit."""
 
     id: str

@@ -5,8 +5,9 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
+from gateway.api.lazy_model import LazyModel
 from gateway.api.schemas import Body, Comment
 
 
@@ -15,7 +16,7 @@ class RatingGiving(Body):
     comment: Comment | None = None
 
 
-class Rating(BaseModel):
+class Rating(LazyModel):
     number: str
     score: int
     comment: str | None
@@ -27,7 +28,7 @@ class FollowedRating(Rating):
     pictures: list[str] = Field(default=[], description="ids; read the pictures at `/pictures/{number}/{id}`")
 
 
-class RatingFigures(BaseModel):
+class RatingFigures(LazyModel):
     """Statistics of ratings. A count is null if it is below `smallest_count`, and otherwise rounded to a multiple of
     it. A share is between 0 and 1, and null if it would be based on no ratings, or on too few."""
 
@@ -75,7 +76,7 @@ class PlaceFigures(RatingFigures):
     rank: int | None = Field(default=None, description="the rank by the lower bound of the good rate's Wilson interval")
 
 
-class KnownPlaces(BaseModel):
+class KnownPlaces(LazyModel):
     """The departments, regions and months that have statistics."""
 
     departments: list[str]
@@ -83,7 +84,7 @@ class KnownPlaces(BaseModel):
     months: list[str]
 
 
-class PublicFigures(BaseModel):
+class PublicFigures(LazyModel):
     since: str = Field(alias="from")
     until: str
     smallest_count: int
@@ -101,7 +102,7 @@ class PublicFigures(BaseModel):
     known: KnownPlaces
 
 
-class RatingStatistics(BaseModel):
+class RatingStatistics(LazyModel):
     items: list[dict[str, Any]]
     next: str | None
     figures: PublicFigures | None = None

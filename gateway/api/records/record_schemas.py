@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import records
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.schemas import AS_ID, Body, Text
 
@@ -33,50 +34,50 @@ class NewProof(Body):
 
 
 @describes(records.Period)
-class RecordPeriod(BaseModel):
+class RecordPeriod(LazyModel):
     """Months like `2026-11`. Both are included."""
 
 
 @describes(records.RecordApplication)
-class RecordApplication(BaseModel):
+class RecordApplication(LazyModel):
     """The service with which a person asks an officer for the same record."""
 
 
 @describes(records.RecordTile)
-class RecordType(BaseModel): ...
+class RecordType(LazyModel): ...
 
 
-class RecordTypeList(BaseModel):
+class RecordTypeList(LazyModel):
     items: list[RecordType]
 
 
 @describes(records.RecordColumn)
-class RecordColumn(BaseModel): ...
+class RecordColumn(LazyModel): ...
 
 
 @describes(records.RecordField)
-class RecordField(BaseModel): ...
+class RecordField(LazyModel): ...
 
 
 @describes(records.Record)
-class PersonalRecord(BaseModel): ...
+class PersonalRecord(LazyModel): ...
 
 
 @describes(records.Enquiry)
-class Enquiry(BaseModel): ...
+class Enquiry(LazyModel): ...
 
 
 @describes(records.ProofSummary)
-class RecordProofSummary(BaseModel): ...
+class RecordProofSummary(LazyModel): ...
 
 
 @describes(records.Proof)
-class RecordProof(BaseModel): ...
+class RecordProof(LazyModel): ...
 
 
 @describes(records.ProofPage)
-class RecordProofList(BaseModel): ...
+class RecordProofList(LazyModel): ...
 
 
 @describes(records.VerifiedProof)
-class VerifiedProof(BaseModel): ...
+class VerifiedProof(LazyModel): ...

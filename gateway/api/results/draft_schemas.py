@@ -2,52 +2,53 @@
 
 from __future__ import annotations
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain.responses import result_drafts
+from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from gateway.api.results.result_schemas import AnnexTable, StatedField
 
 
 @describes(result_drafts.AskedEntries)
-class AskedEntries(BaseModel):
+class AskedEntries(LazyModel):
     """Which members of `result` an approval takes. `no`: it is refused. `folded` and `open`: it is optional, and seldom
     or often needed. `required`: send it, or `no_sum` or `concerns_nobody` instead. `named`: it must have a person."""
 
 
 @describes(result_drafts.DraftPayment)
-class DraftPayment(BaseModel): ...
+class DraftPayment(LazyModel): ...
 
 
 @describes(result_drafts.DraftPerson)
-class DraftPerson(BaseModel): ...
+class DraftPerson(LazyModel): ...
 
 
 @describes(result_drafts.ProposedEntries)
-class ProposedEntries(BaseModel):
+class ProposedEntries(LazyModel):
     """What the result states for each member that the approval's `result` leaves out."""
 
 
 @describes(result_drafts.DraftBalance)
-class DraftBalance(BaseModel):
+class DraftBalance(LazyModel):
     """The balance in the applicant's record, in yuan."""
 
 
 @describes(result_drafts.DraftSubject)
-class DraftSubject(BaseModel):
+class DraftSubject(LazyModel):
     """The line that says what a result is about, such as a site, a product or a flat."""
 
 
 @describes(result_drafts.DraftAccount)
-class DraftAccount(BaseModel): ...
+class DraftAccount(LazyModel): ...
 
 
 @describes(result_drafts.EditableValue)
-class EditableValue(BaseModel): ...
+class EditableValue(LazyModel): ...
 
 
 @describes(result_drafts.ResultDraft)
-class ResultDraft(BaseModel):
+class ResultDraft(LazyModel):
     """The document that an approval would issue now, without what the office has yet to enter."""
 
     fields: list[StatedField] = Field(description="its rows. The names of its `particulars` begin with a colon")

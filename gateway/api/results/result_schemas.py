@@ -5,19 +5,20 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Any, Literal
 
-from pydantic import BaseModel, Field
+from pydantic import Field
 
 from chassis.domain import remedies
 from chassis.domain.responses import LanguageText, licences
 from gateway.api.cases.case_schemas import CollectionPlace
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.item_schemas import HallContact
+from gateway.api.lazy_model import LazyModel
 from gateway.api.records.record_schemas import VerifiedProof
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Note
 
 
-class StatedField(BaseModel):
+class StatedField(LazyModel):
     """Something that a result says: an answer of the applicant, or what the office has granted."""
 
     name: str
@@ -29,7 +30,7 @@ class StatedField(BaseModel):
     is_statement: bool = Field(default=False, description="only the applicant has stated it, and nobody has checked it")
 
 
-class _Result(BaseModel):
+class _Result(LazyModel):
     number: str = Field(description="the number of the document")
     form: Literal["certificate", "decision"]
     decision: Literal["approved", "refused"]
@@ -63,7 +64,7 @@ class _Result(BaseModel):
     )
 
 
-class Checked(BaseModel):
+class Checked(LazyModel):
     passed: list[str] = Field(description="the checks that it has passed", examples=[["identity", "documents"]])
     has_unread_uploads: bool
 
@@ -108,15 +109,15 @@ class Certificate(_Result):
 
 
 @describes(licences.LicenceChoice)
-class LicenceChoice(BaseModel):
+class LicenceChoice(LazyModel):
     label: LanguageText
 
 
 @describes(licences.LicenceChoices)
-class LicenceChoices(BaseModel): ...
+class LicenceChoices(LazyModel): ...
 
 
-class ToFetch(BaseModel):
+class ToFetch(LazyModel):
     """A result on paper that waits for its holder to collect it."""
 
     case: str
@@ -127,14 +128,14 @@ class ToFetch(BaseModel):
     place: CollectionPlace = Field(description="the first of the `halls`, or the office if it has none")
 
 
-class CertificateList(BaseModel):
+class CertificateList(LazyModel):
     items: list[Certificate]
     next: str | None
     to_fetch: list[ToFetch] = Field(description="only on the first page of the list")
     has_more_to_fetch: bool = Field(default=False, description="older results may also be ready; see their cases")
 
 
-class Download(BaseModel):
+class Download(LazyModel):
     at: datetime
     channel: str
     actor: str
@@ -142,7 +143,7 @@ class Download(BaseModel):
     hall: str | None = None
 
 
-class ResultSeal(BaseModel):
+class ResultSeal(LazyModel):
     state: Literal["sealed", "awaited", "on-request"] = Field(
         description="`on-request` means that the first download lets the document be sealed"
     )
@@ -150,12 +151,12 @@ class ResultSeal(BaseModel):
     fault: str | None = Field(description="why the seal service refuses it; only for officers")
 
 
-class AnnexColumn(BaseModel):
+class AnnexColumn(LazyModel):
     name: str
     title: LanguageText
 
 
-class AnnexTable(BaseModel):
+class AnnexTable(LazyModel):
     name: str
     title: LanguageText
     columns: list[AnnexColumn]
@@ -164,7 +165,7 @@ class AnnexTable(BaseModel):
 
 
 @describes(remedies.Remedy, optional=remedies.Remedy.__optional_keys__)
-class Remedy(BaseModel):
+class Remedy(LazyModel):
     """Where a decision can be challenged, as it was known at the decision."""
 
 
@@ -193,7 +194,7 @@ class Revocation(Body):
     confirmed_by: Official | None = Field(default=None, description=CONFIRMED_BY)
 
 
-class MadeDocument(BaseModel):
+class MadeDocument(LazyModel):
     language: str
     sha256: str
 
