@@ -41,8 +41,8 @@ class TicketCall(LazyModel): ...
 
 @describes(hall_board.Board, without={"is_closed"})
 class HallBoard(LazyModel):
-    upcoming: list[str] = []
-    missed: list[str] = []
+    upcoming: list[str] = []  # noqa: RUF012 - pydantic copies it
+    missed: list[str] = []  # noqa: RUF012 - pydantic copies it
 
 
 class TicketRequest(LazyModel):
