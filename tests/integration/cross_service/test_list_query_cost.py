@@ -569,6 +569,7 @@ OF_AREAS = {
         "list_document_links",
         "list_families",
         "list_form_materials",
+        "list_guide_imports",
         "list_licence_changes",
         "list_paper_forms",
         "list_proposals_to_sign",

@@ -15,6 +15,7 @@ from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.item_editing.importing import service
 from services.cases.item_editing.importing.upload_process import UploadProcess
 from tests.support.cases.city import Replica
+from tests.support.checks.sql_counter import counting
 from tests.support.factories.official_lists import as_workbook, with_marks
 from tests.support.gateway.item_editing import HEADERS, staff_client
 
@@ -88,6 +89,15 @@ def test_an_import_that_was_left_is_found_again(uploads, monkeypatch):
     assert page.index(running) < page.index("Checking the list") < page.index(checked) < page.index("not imported yet")
     with pytest.raises(NotPermitted):
         uploads.replica.call("list_guide_imports", actor=replace(OPERATOR, roles=("officer", "supervisor")))
+
+
+def test_recent_imports_take_one_statement(uploads):
+    uploads.begin()
+    uploads.begin()
+    with counting(uploads.replica.database) as statements:
+        listed = uploads.replica.call("list_guide_imports", actor=OPERATOR)
+    assert len(listed) >= 2
+    assert len(statements) == 1
 
 
 def test_a_preview_is_data_about_rows_words_and_versions(uploads):
