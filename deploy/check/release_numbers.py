@@ -17,7 +17,7 @@ from typing import Final
 from deploy.check.references import read_files
 
 FOLDERS: Final = ("services", "gateway", "chassis")
-HISTORY_PAGES: Final = ("CHANGELOG.md", "upgrade.md", "compatibility.md", "releases.md", "figures.md")
+HISTORY_PAGES: Final = ("CHANGELOG.md", "upgrade.md", "compatibility.md", "releases.md")
 """The names of pages, in either language."""
 
 _NUMBER: Final = re.compile(r"(?<![\w./:-])v?(?P<release>\d+\.\d+)(?:\.[\dx]+)?(?![\w%]|\.\d)", re.ASCII)

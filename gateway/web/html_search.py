@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 
 
 def find_tags(html: str, beginning: str, tag: re.Pattern[str]) -> Iterator[re.Match[str]]:
-    """Yield what `tag.finditer` would. Every match must start with the text `beginning`."""
+    """Yield the matches of `tag`, which do not overlap. Each must start with the text `beginning`."""
     position = html.find(beginning)
     while position >= 0:
         if found := tag.match(html, position):
