@@ -159,7 +159,7 @@ async def publish(
             # the decision is saved, so an error page that asks to repeat it would mislead
             break
         published = batch["published"]
-        progress.record(done=published + len(batch["refused"]), changed=published, refusals=batch["refused"])
+        progress.record(done=published + len(batch["refused"]), changed=published, refusals=list(batch["refused"]))
         if not batch["left"]:
             break
         if progress.is_report_due:

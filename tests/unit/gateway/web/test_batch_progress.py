@@ -60,7 +60,10 @@ def test_a_count_that_is_no_number_begins_at_zero(typed: str) -> None:
 
 
 def test_a_decision_on_links_is_saved_once_and_refused_services_are_not_tried_again() -> None:
-    batches = [{"published": 2, "refused": ["dog", "cat"], "left": 1}, {"published": 1, "refused": [], "left": 0}]
+    batches = [
+        {"published": 2, "refused": {"dog": "broken", "cat": "broken"}, "left": 1},
+        {"published": 1, "refused": {}, "left": 0},
+    ]
     asked = []
 
     def publish(refused: list[str]) -> object:
