@@ -2,7 +2,13 @@
 
 from __future__ import annotations
 
+import warnings
+
 from pydantic import BaseModel, ConfigDict
+from pydantic.warnings import UnsupportedFieldAttributeWarning
+
+# FastAPI causes this warning with each parameter, and hides it only while it declares the route
+warnings.filterwarnings("ignore", category=UnsupportedFieldAttributeWarning)
 
 
 class LazyModel(BaseModel):

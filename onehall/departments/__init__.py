@@ -59,3 +59,7 @@ def __getattr__(name: str) -> Any:
     from onehall.departments.subscriber import Subscriber
 
     return Subscriber
+
+
+def __dir__() -> list[str]:
+    return sorted({*globals(), *__all__})

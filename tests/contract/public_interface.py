@@ -49,7 +49,7 @@ def names(package: str) -> Iterator[tuple[str, list[str]]]:
 
 
 def _names(module: ModuleType) -> Iterator[str]:
-    for name, value in vars(module).items():
+    for name, value in inspect.getmembers(module):
         home = getattr(value, "__module__", module.__name__)
         is_reexported = hasattr(module, "__path__") and str(home).startswith("onehall")
         if name.startswith("_") or inspect.ismodule(value) or not (home == module.__name__ or is_reexported):
