@@ -9,6 +9,7 @@ from __future__ import annotations
 import logging
 import math
 import socket
+import sys
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
@@ -75,7 +76,10 @@ def _read_ahead(transport: Any) -> None:
 
 @contextmanager
 def in_one_packet(channel: Any) -> Iterator[None]:
-    """Send what this `with` block writes at its end, so that the broker is woken once."""
+    """Send what this `with` block writes at its end, so that the broker is woken once. Only Linux can do that."""
+    if sys.platform != "linux":
+        yield
+        return
     connected = channel.connection.sock
     connected.setsockopt(socket.IPPROTO_TCP, socket.TCP_CORK, 1)
     try:

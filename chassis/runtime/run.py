@@ -103,9 +103,12 @@ def _resolve_in_thread() -> None:
     from eventlet.green import socket as green_socket
 
     resolve = socket.getaddrinfo
+    # so a thread stays free for passwords while the broker's name cannot be found
+    one_at_a_time = threading.Lock()
 
     def getaddrinfo(*args: Any, **kwargs: Any) -> Any:
-        return offload(partial(resolve, *args, **kwargs))
+        with one_at_a_time:
+            return offload(partial(resolve, *args, **kwargs))
 
     socket.getaddrinfo = green_socket.getaddrinfo = getaddrinfo
 

@@ -39,4 +39,5 @@ def select_listed_case() -> str:
     """Return `select_case` for a statement with many rows. They all get the newest revision of the rules, which is read
     once. Asking for each row whether a rule can apply would take a third of the statement's time."""
     newest = "(SELECT revision FROM signing_rules ORDER BY serial DESC LIMIT 1)"
-    return select_case().replace(select_field(_SIGNING_REVISION), newest)
+    columns = {name: select_field(name) for name in FIELDS} | {_SIGNING_REVISION: newest}
+    return ", ".join(f"{column} AS {name}" for name, column in columns.items())
