@@ -54,7 +54,7 @@ _SUCCESSION = Prepared(
             AND r.serial = (SELECT max(serial) FROM results own WHERE own.number = r.number) AS is_decided
     FROM results r JOIN cases c ON c.number = r.number LEFT JOIN joint_cases j ON j.number = c.joint
     WHERE r.holder = :holder AND r.paper = :paper AND r.form = 'certificate'
-        AND (CAST(:ids AS uuid[]) IS NULL OR r.id = ANY (CAST(:ids AS uuid[])))
+        AND (CAST(:ids AS text[]) IS NULL OR r.id = ANY (CAST(CAST(:ids AS text[]) AS uuid[])))
     ORDER BY r.issued_at DESC, r.id LIMIT :most
     """,  # noqa: S608
 )
