@@ -280,7 +280,7 @@ def test_one_press_adds_the_situation_to_what_release_0_8_has_published(office, 
 def test_a_batch_of_situations_says_how_many_services_are_left(office, monkeypatch):
     with monkeypatch.context() as older_release:
         older_release.setattr(additions_compiler, "lacks_no_situation", lambda _: False)
-        office.publish(guide("older", "探亲签注") | SITUATIONS)
+        office.publish(guide("elder", "逗留签注") | SITUATIONS)
         office.publish(guide("oldest", "商务签注") | SITUATIONS)
     monkeypatch.setattr("services.cases.item_editing.additions.commands._BATCH_SIZE", 1)
     first = office.call("add_no_situation", actor=SUPERVISOR)
