@@ -46,6 +46,7 @@ def test_opening_and_closing_keep_their_search_and_their_count(wish: str) -> Non
     first = gateway.post("/department/items?q=dog", data={wish: "*"}, headers=BROWSER)
     assert read_progress(first) == (2, 5)
     assert "form-post.js" in first.text
+    assert re.search(r'id="form-post">((?!<button).)*<noscript>\s*<button', first.text, re.DOTALL)
     assert SEEN_AT not in first.text, "the script submits sooner than a person could"
     second = go_on(gateway, first)
     assert read_progress(second) == (4, 5)
