@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo
 from chassis.formats.xlsx.workbooks import Row, long_workbook
 from gateway import city
 from gateway.i18n import Catalogue
+from gateway.pages.documents.attachments import OPEN
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases
 from gateway.usecases import cases_csv
@@ -68,6 +69,13 @@ class _Names:
         )
 
 
+def _describe_time_limit(row: Mapping[str, Any], translate: Catalogue) -> str:
+    # the clock of an ended case stands, too, but nobody has paused it
+    if row["due"] == "stopped" and row["status"] not in OPEN:
+        return ""
+    return translate.word("due-filter", row["due"])
+
+
 def cells(row: Mapping[str, Any], names: _Names, zone: ZoneInfo) -> Row:
     """Return the cells of a case, in the order of `COLUMNS`."""
     translate = names.translate
@@ -78,7 +86,7 @@ def cells(row: Mapping[str, Any], names: _Names, zone: ZoneInfo) -> Row:
         translate.office_word("status", name_outcome(row)),
         _local(row["submitted_at"], zone),
         decided and decided.date(),
-        translate.word("due-filter", row["due"]),
+        _describe_time_limit(row, translate),
         *(_day(row[name]) for name in ("due_on", "statutory_due_on", "answer_by")),
         translate.word("department", row["department"]),
         translate.word("department", row["handled_by"]),

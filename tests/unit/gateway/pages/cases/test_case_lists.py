@@ -232,6 +232,12 @@ def test_workbook_is_translated_and_has_date_cells() -> None:
     assert (row["办件编号"], row["部门"]) == (NUMBER, "民政局")
 
 
+def test_only_an_open_case_has_a_paused_time_limit() -> None:
+    stopped = WHOLE | {"due": "stopped"}
+    _, rows = workbook_of([stopped, stopped | {"status": "suspended", "decision": None}])
+    assert [row["Time limit"] or None for row in rows] == [None, "Paused"]
+
+
 def test_a_workbook_of_many_pages_asks_once_for_a_region_outside_the_directory() -> None:
     undecided = WHOLE | {"decided_at": None}
     outside = WHOLE | {"region": "330102"}
