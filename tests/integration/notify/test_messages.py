@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from sqlalchemy import select, text
+from sqlalchemy.exc import DataError
 
 from chassis.db.database import Database
 from chassis.messaging import inbox as inbox_of_events
@@ -196,9 +197,13 @@ def test_evidence_shared_by_parts_of_a_joint_case_is_not_notified_per_part(
 
 
 def test_rollback_leaves_no_message(notify_database: Database, wang: Actor) -> None:
-    with notify_database.transaction() as session:
-        notify_applicant(session, envelope(case_event(wang)))
-        session.rollback()
+    def handle_and_fail() -> None:
+        with notify_database.transaction() as session:
+            notify_applicant(session, envelope(case_event(wang)))
+            session.exec_driver_sql("SELECT 1 / 0")
+
+    with pytest.raises(DataError):
+        handle_and_fail()
     assert inbox(notify_database, wang)["items"] == []
     assert deliveries(notify_database, wang) == []
 
