@@ -203,7 +203,9 @@ class Ledger:
         expected = {
             _message_of(event) for events in committed.values() for event in events if event["type"] in NOTIFIED_EVENTS
         }
-        rows = self.query("notify", "SELECT event_id::text FROM messages WHERE number = ANY(%s)", list(committed))
+        # the receipt of a joint case has the joint case's number
+        query = "SELECT event_id::text FROM messages WHERE number = ANY(%s) OR event_id = ANY(%s::uuid[])"
+        rows = self.query("notify", query, list(committed), list(expected))
         notified = Counter(event_id for (event_id,) in rows)
         invited = self._ids_of_ratings(committed)
         types = {event["id"]: event["type"] for events in committed.values() for event in events}
