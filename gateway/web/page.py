@@ -127,6 +127,9 @@ class Page:
         says why."""
         self.offline_copy: Mapping[str, object] | None = None
         """What the app keeps on the phone of the draft that this page shows (`gateway.pages.filing.offline_copy`)."""
+        self.own_url = ""
+        """The URL of what the page shows, if the request's URL would show something else. Links to other languages
+        lead there."""
         self._is_of_another = False
         self.upload_results: list[dict[str, str]] = []
         """What became of each file that was uploaded with this post: whether it was accepted, or what was wrong
@@ -481,8 +484,9 @@ class Page:
     def _start_link(self) -> str:
         """Return a link to this page, to which another language or text size is appended. The response to a post links
         to the page of its form."""
-        query = [pair for pair in parse_qsl(self.request.url.query) if pair[0] not in ("lang", TEXT_PARAMETER)]
-        return f"?{urlencode(query)}&" if query else "?"
+        path, _, asked = (self.own_url or f"?{self.request.url.query}").partition("?")
+        query = [pair for pair in parse_qsl(asked) if pair[0] not in ("lang", TEXT_PARAMETER)]
+        return f"{path}?{urlencode(query)}&" if query else f"{path}?"
 
 
 async def get_page(request: Request) -> Page:

@@ -103,6 +103,8 @@ async def save_first(page: Page, item: str, draft: str, posted: FormData) -> Res
             shown = for_whom.add_as_posted(page, await page.items.get(item), posted)
             return _not_begun(page, shown, draft, group, posted)
         draft, base = begun["id"], begun["revision"]
+    # the draft exists from now on, so the request's URL would list it instead of showing its questions
+    page.own_url = f"{draft_url(page, draft)}/questions/{group}"
     return await _save(page, draft, group, posted, base)
 
 

@@ -56,6 +56,17 @@ def test_another_language_keeps_what_was_typed(browser, base, scripts):  # noqa:
         expect(page.locator("#text")).to_have_value(WORDS)
 
 
+def test_another_language_after_an_error_on_the_first_page_stays_in_the_draft(browser, base, people):  # noqa: F811
+    with visiting(browser, base, scripts=False) as page:
+        open_signed_in(page, f"/items/{ITEM}/apply?anew=1")
+        press(page, "filing.continue")
+        expect(page.locator(".govuk-error-summary")).to_be_visible()
+        draft = page.locator("#application").get_attribute("data-draft")
+        switch_language(page)
+        assert f'data-draft="{draft}"' in page.content()
+    people.sign_in("citizen").delete(f"/api/v1{draft}").raise_for_status()
+
+
 @pytest.mark.attack("the next user of a device reads what the previous user typed")
 def test_input_survives_a_reload_until_it_is_sent_or_the_person_signs_out(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
