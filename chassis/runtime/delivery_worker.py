@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import math
 import signal
 import time
 from abc import ABC, abstractmethod
@@ -23,6 +22,7 @@ from typing import Any
 from chassis.db.database import Database, Session
 from chassis.db.postgres import error_code_of
 from chassis.observability import dependency_health, http_server
+from chassis.runtime.delivery_pause import Pause
 from chassis.util import clock
 from chassis.util.async_wait import wait_with_timeout
 from chassis.util.poll_intervals import scaled
@@ -42,11 +42,6 @@ during the pause shares the next transaction."""
 SECONDS_EACH = 0.05
 """How long the pause after taking messages is for each of them. So if there are few messages, the pause is short, even
 with a longer `TURN_SECONDS`."""
-
-RUSH_SHARE = 0.1
-RUSH_GAP_SECONDS = 1.0
-"""A rush lasts until no message has come for `RUSH_GAP_SECONDS`. The pause grows by `RUSH_SHARE` of the time that it
-has lasted. So a long rush is sent in large batches, and the last message of a short one does not wait long."""
 
 MAX_UNWRITTEN = 10
 """How many results of sent messages may wait to be written. Then they are written at once, because their messages would
@@ -79,18 +74,15 @@ class DeliveryWorker[MessageT, ResultT](ABC):
         self._database = database
         self._concurrency = concurrency
         self._now = now
-        self._turn_seconds = turn_seconds
-        self._seconds_each = seconds_each
+        self._pause = Pause(turn_seconds, seconds_each)
         self._in_flight: dict[asyncio.Task[None], str] = {}
         self._finished: list[tuple[MessageT, ResultT]] = []
-        self._woken = asyncio.Event()
-        self._interrupted = asyncio.Event()
+        self._has_work = asyncio.Event()
+        self._pause_interrupted = asyncio.Event()
+        """This is set if the work cannot wait for the end of the pause: it is urgent, or many results are unwritten."""
         self._is_urgent = False
         self._stopping = False
         self._measured = -MEASURE_SECONDS
-        self._paused_until = 0.0
-        self._rush_began = 0.0
-        self._last_taken = -math.inf
         self._thread = ThreadPoolExecutor(1, thread_name_prefix="database")
         self.last_poll = time.monotonic()
         """The time at which the worker last polled for messages to send."""
@@ -162,12 +154,15 @@ class DeliveryWorker[MessageT, ResultT](ABC):
         """Send messages until `stop` is called. While the database is down, wait and keep the results of the
         attempts."""
         while not self._stopping:
-            await self._try_poll(self._choose_limit())
-            await wait_with_timeout(self._woken, self.poll_interval())
-            await wait_with_timeout(self._interrupted, self._paused_until - time.monotonic())
+            if self._only_results_wait():
+                await self._write_results()
+            else:
+                await self._write_results_and_take_messages()
+            await wait_with_timeout(self._has_work, self.poll_interval())
+            await wait_with_timeout(self._pause_interrupted, self._pause.seconds_left)
         if self._in_flight:
             await asyncio.wait(self._in_flight)
-        await self._try_poll(limit=0)
+        await self._write_results()
         self._thread.shutdown()
 
     def wake(self) -> None:
@@ -177,7 +172,7 @@ class DeliveryWorker[MessageT, ResultT](ABC):
 
     def wake_soon(self) -> None:
         """Poll for messages to send after a short pause, together with everything else that arrives in it."""
-        self._woken.set()
+        self._has_work.set()
 
     def wake_in(self, seconds: float) -> None:
         """Poll for messages to send after this many seconds, because something becomes due then. Call this on the event
@@ -199,23 +194,26 @@ class DeliveryWorker[MessageT, ResultT](ABC):
         return sent
 
     def _interrupt_pause(self) -> None:
-        self._interrupted.set()
-        self._woken.set()
+        self._pause_interrupted.set()
+        self._has_work.set()
 
-    def _choose_limit(self) -> int:
-        """Return 0 if the pause was only interrupted to write results."""
-        is_pausing = self._interrupted.is_set() and time.monotonic() < self._paused_until
-        if is_pausing and not self._is_urgent and not self.has_backlog():
-            return 0
-        return self._concurrency
+    def _only_results_wait(self) -> bool:
+        """Whether the pause was interrupted just to write results. It then goes on, and no messages are taken."""
+        if self._is_urgent or self.has_backlog():
+            return False
+        return self._pause_interrupted.is_set() and self._pause.seconds_left > 0
+
+    async def _write_results(self) -> None:
+        await self._try_poll(limit=0)
+
+    async def _write_results_and_take_messages(self) -> None:
+        self._has_work.clear()
+        self._is_urgent = False
+        await self._try_poll(self._concurrency)
 
     async def _try_poll(self, limit: int) -> None:
         self.last_poll = time.monotonic()
-        self._interrupted.clear()
-        # whatever has woken the worker still waits, unless messages are taken now
-        if limit:
-            self._woken.clear()
-            self._is_urgent = False
+        self._pause_interrupted.clear()
         try:
             await self._poll(limit)
             dependency_health.mark_up(dependency_health.DATABASE)
@@ -235,20 +233,13 @@ class DeliveryWorker[MessageT, ResultT](ABC):
         committed()
         if len(self._finished) < MAX_UNWRITTEN and not self._is_urgent:
             # the results for which the pause was interrupted meanwhile are written now
-            self._interrupted.clear()
+            self._pause_interrupted.clear()
         if due:
-            self._begin_pause(len(due))
+            self._pause.begin(len(due), self.last_poll)
         for message in due:
             task = asyncio.create_task(self._send(message))
             self._in_flight[task] = self.owner_of(message)
             task.add_done_callback(self._in_flight.pop)
-
-    def _begin_pause(self, taken: int) -> None:
-        if self.last_poll - self._last_taken > RUSH_GAP_SECONDS:
-            self._rush_began = self.last_poll
-        self._last_taken = self.last_poll
-        grown = self._seconds_each + RUSH_SHARE * (self.last_poll - self._rush_began)
-        self._paused_until = self.last_poll + min(self._turn_seconds, taken * self._seconds_each, grown)
 
     def _work(
         self, finished: list[tuple[MessageT, ResultT]], busy: Counter[str], free_slots: int
