@@ -85,34 +85,10 @@ _COUNT = text("SELECT count(*) FROM inbox_parked")
 
 
 class FirstEvents:
-    """Makes the cursors for all events of a transaction that are the first of their subject, with one statement.
+    """The events of a transaction that were the first of their subject, and have made its cursor."""
 
-    It also locks the cursors of the other events. All are taken in one order, so that two transactions cannot deadlock.
-    Each of the `envelopes` must then be passed to `receive` in this transaction.
-    """
-
-    def __init__(self, session: Session, envelopes: Sequence[Envelope]) -> None:
-        first_ids: dict[tuple[str, str], str | None] = {}
-        for envelope in envelopes:
-            if _has_no_cursor(envelope):
-                continue
-            subject = (envelope.source, envelope.subject)
-            if envelope.sequence == 1 and first_ids.get(subject) is None:
-                first_ids[subject] = envelope.id
-            first_ids.setdefault(subject, None)
-        self._begun: set[tuple[str, str, str]] = set()
-        if not any(first_ids.values()):
-            return
-        sources = []
-        subjects = []
-        ids = []
-        for source, name in sorted(first_ids):
-            sources.append(source)
-            subjects.append(name)
-            ids.append(first_ids[source, name])
-        values = {"sources": sources, "subjects": subjects, "first_ids": ids}
-        for source, name, event_id in _BEGIN.execute(session, values):
-            self._begun.add((source, name, event_id))
+    def __init__(self, begun: set[tuple[str, str, str]]) -> None:
+        self._begun = begun
 
     def take(self, envelope: Envelope) -> bool:
         """Whether this event has made its cursor. It is true only once, because the event may have come twice."""
@@ -121,6 +97,38 @@ class FirstEvents:
             return False
         self._begun.remove(key)
         return True
+
+
+def begin_subjects(session: Session, envelopes: Sequence[Envelope]) -> FirstEvents:
+    """Make the cursors for all events that are the first of their subject, with one statement.
+
+    The statement also locks the cursors of the other events. All are taken in one order, so that two transactions
+    cannot deadlock. Each of the `envelopes` must then be passed to `receive` in this transaction.
+    """
+    first_ids = _find_first_ids(envelopes)
+    if not any(first_ids.values()):
+        return FirstEvents(set())
+    values: dict[str, list[str | None]] = {"sources": [], "subjects": [], "first_ids": []}
+    for source, subject in sorted(first_ids):
+        values["sources"].append(source)
+        values["subjects"].append(subject)
+        values["first_ids"].append(first_ids[source, subject])
+    rows = _BEGIN.execute(session, values)
+    return FirstEvents({(row.source, row.subject, row.event_id) for row in rows})
+
+
+def _find_first_ids(envelopes: Sequence[Envelope]) -> dict[tuple[str, str], str | None]:
+    """Map each source and subject to the id of its event with the sequence 1, or to `None` if that is not here."""
+    first_ids: dict[tuple[str, str], str | None] = {}
+    for envelope in envelopes:
+        key = (envelope.source, envelope.subject)
+        if _has_no_cursor(envelope) or first_ids.get(key):
+            continue
+        if envelope.sequence == 1:
+            first_ids[key] = envelope.id
+        else:
+            first_ids[key] = None
+    return first_ids
 
 
 def receive(session: Session, envelope: Envelope, handler: Handler, firsts: FirstEvents | None = None) -> Receipt:
@@ -136,7 +144,7 @@ def receive(session: Session, envelope: Envelope, handler: Handler, firsts: Firs
         handler(session, envelope)
         return Receipt(Outcome.DONE)
     if firsts is None:
-        firsts = FirstEvents(session, [envelope])
+        firsts = begin_subjects(session, [envelope])
     if firsts.take(envelope):
         # this event has just made the cursor. Whoever wants to park a successor waits for our commit, so none is parked
         # yet

@@ -105,7 +105,7 @@ def handle_batch(service: Any, events: Sequence[tuple[str, Envelope]]) -> list[i
     """Handle a batch of events in one transaction. Each of the `events` has the name of the method that handles it."""
     receipts, contexts = [], []
     with _in_one_transaction(service) as session:
-        firsts = inbox.FirstEvents(session, [envelope for _, envelope in events])
+        firsts = inbox.begin_subjects(session, [envelope for _, envelope in events])
         for name, envelope in events:
             request_context.enter(envelope.correlationid, envelope.traceparent)
             # `functools.wraps` keeps the method as it was written

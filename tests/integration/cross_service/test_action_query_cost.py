@@ -90,7 +90,7 @@ def test_query_count_of_the_consumers_of_filings(notify_database, rating_databas
 
     def count(database, handler):
         with counting(database) as statements, database.transaction() as session:
-            firsts = inbox.FirstEvents(session, envelopes)
+            firsts = inbox.begin_subjects(session, envelopes)
             for envelope in envelopes:
                 inbox.receive(session, envelope, handler, firsts)
         return len(statements), statements.trips

@@ -45,7 +45,7 @@ class Subscriber:
     def deliver_together(self, envelopes: list[Envelope]) -> list[Outcome]:
         envelopes = sorted(envelopes, key=lambda envelope: (envelope.subject, envelope.sequence))
         with self.database.transaction() as session:
-            firsts = inbox.FirstEvents(session, envelopes)
+            firsts = inbox.begin_subjects(session, envelopes)
             receipts = [inbox.receive(session, envelope, self._handle, firsts) for envelope in envelopes]
         for receipt in receipts:
             self._deliver_successor(receipt)

@@ -65,7 +65,7 @@ def test_batched_events_are_logged_each_with_its_own_correlation_id(monkeypatch:
         def on_any_other_event(self, session: object, envelope: Envelope) -> None: ...
 
     outcomes = {"1": inbox.Outcome.DONE, "2": inbox.Outcome.DONE, "3": inbox.Outcome.PARKED}
-    monkeypatch.setattr(inbox, "FirstEvents", lambda *_: None)
+    monkeypatch.setattr(inbox, "begin_subjects", lambda *_: None)
     monkeypatch.setattr(inbox, "receive", lambda _, envelope, *__: inbox.Receipt(outcomes[envelope.id]))
     submitted = CaseSubmitted("N-1", "elderly-card", "civil-affairs", "330100", "benefit", "wang")
     events = [
