@@ -43,12 +43,6 @@ def measure_starts(platform: Platform) -> tuple[float, float]:
     return first_start, _start(platform)
 
 
-def measure_idle(state: State) -> Measured:
-    """Measure what a platform that has just started needs while nobody uses it."""
-    time.sleep(SETTLING)
-    return measure_settled(state)
-
-
 def measure_settled(state: State) -> Measured:
     running = processes(state)
     cpu, notify_cpu = cpu_shares([running, [each for each in running if _is_of_notify(each)]], SECONDS)

@@ -47,7 +47,6 @@ SHEETS = (
     "tour",
 )
 """The names of all style sheets. Every page loads the first one, and only some pages load the others."""
-STYLE_SHEET = BUILD / "onehall.css"
 NOTICE = BUILD / "govuk-frontend.LICENSE.txt"
 SCRIPTS = {
     "tus-js-client/dist/tus.min.js": "tus.min.js",

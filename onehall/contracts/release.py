@@ -33,11 +33,6 @@ def describe() -> str:
     return f"{VERSION} (commit {commit()})"
 
 
-def release_of(version: str) -> tuple[int, ...]:
-    """Return the major and the minor number of a version. A patch brings no features."""
-    return tuple(int(number) for number in version.split(".")[:2])
-
-
 def record_commit(folder: Path) -> None:
     """Record the commit of this code in `folder`, into which a build has copied the package `onehall`."""
     (folder / _RECORD).write_text(f"{_of_source()}\n")

@@ -53,7 +53,7 @@ REMOVED_NAMES = {
     "contracts.fuzzy_lookup": {"Named"},
     # it only imported this name from `actors`, which still has it
     "contracts.record_access": {"PAGE_CLIENTS"},
-    "contracts.release": {"GATED_SERVICES", "PREVIOUS"},
+    "contracts.release": {"GATED_SERVICES", "PREVIOUS", "release_of"},
 }
 """The deliberate breaks, which the changelog names. The sample no longer has to ask for an approval's warnings, and no
 feature waits for the end of an upgrade."""

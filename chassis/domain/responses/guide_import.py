@@ -51,15 +51,6 @@ class ImportReport(TypedDict, total=False):
     digest: str
 
 
-class GuideImport(TypedDict):
-    status: Status
-    files: list[str]
-    done: int
-    total: int
-    report: ImportReport
-    differences: list[WordedDifference]
-
-
 class UploadOptions(ImportOptions, total=False):
     """`choices` answer the doubts of the reviews, if there were any. `cases` adds the `list_name`."""
 

@@ -19,7 +19,6 @@ from services.notify.channels.base import Receipt
 from services.notify.channels.smpp import Smpp, SmppSettings
 from services.notify.channels.sms_segments import UCS2
 from tests.support.servers.asyncio_servers import close
-from tests.support.servers.processes import wait_until
 
 PARTS = 0x40
 
@@ -101,9 +100,6 @@ class Smsc:
             "smpp_sender": "10690000",
         }
         return Smpp(SmppSettings(**settings | changes), take, hear)
-
-    def wait_for_connections(self, number: int) -> None:
-        wait_until(f"{number} connections", lambda: len(self.accounts) >= number)
 
     def _run(self, work: Coroutine[Any, Any, Any]) -> Any:
         return asyncio.run_coroutine_threadsafe(work, self._loop).result(30)

@@ -33,8 +33,6 @@ RECEIVED: Final = "received"
 """The status of a file that is complete but not checked yet. Nobody may read it."""
 CLEAN: Final = "clean"
 REFUSED: Final = "refused"
-ABANDONED: Final = "abandoned"
-"""The status of a file that no longer belongs to a draft or case. Its bytes are removed first, then its row."""
 BROKEN: Final = "broken"
 """The error code of a damaged file (`contracts.files.FAULTS`)."""
 COUNTED: Final = (UPLOADING, RECEIVED, CLEAN)

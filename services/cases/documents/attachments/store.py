@@ -199,6 +199,7 @@ _REFUSE_OUTDATED = text(
     " WHERE draft = CAST(:draft AS uuid) AND document = ANY (:documents)"
     " AND status IN ('uploading', 'received', 'clean')"
 )
+# An abandoned file no longer belongs to a draft or case. Its bytes are removed first, then its row.
 _ABANDON = text("UPDATE attachments SET status = 'abandoned', checking_until = NULL WHERE id = CAST(:id AS uuid)")
 _DISCARD_OBJECT = text(
     "INSERT INTO attachments (id, applicant, document, name, length, status, channel, created_at, expires_at)"
