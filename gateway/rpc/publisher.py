@@ -63,13 +63,20 @@ class Publisher:
         or another `ConnectionError`."""
         if time.monotonic() - self.accepted_at < FRESH_SECONDS:
             return
-        if not self.is_blocked and not self._has_failed:
-            if not self._unconfirmed:
-                # a message without a body would be accepted even if the next one is not
-                self.publish(self._probe_exchange, _NOBODY, b"?", BasicProperties(), mandatory=False)
-            self._news.clear()
-            async with asyncio.timeout(CONFIRM_SECONDS):
-                await self._news.wait()
+        self._require_open()
+        # the confirmation of any message will do as an answer
+        if not self._unconfirmed:
+            self._send_probe()
+        self._news.clear()
+        async with asyncio.timeout(CONFIRM_SECONDS):
+            await self._news.wait()
+        self._require_open()
+
+    def _send_probe(self) -> None:
+        # a message without a body would be accepted even if the next one is not
+        self.publish(self._probe_exchange, _NOBODY, b"?", BasicProperties(), mandatory=False)
+
+    def _require_open(self) -> None:
         if self._has_failed:
             raise ConnectionResetError
         if self.is_blocked:

@@ -6,6 +6,7 @@ docs/develop/pages.md#rendering-speed says how to measure a change.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from io import StringIO
 from typing import Any
 
 from jinja2 import nodes
@@ -34,15 +35,13 @@ class HtmlMacro(Macro):
 class DirectCodeGenerator(CodeGenerator):
     """Generates Python that calls functions and macros directly, and escapes output with `as_html`."""
 
-    _is_before_arguments = False
-
     def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:  # noqa: N802 Jinja's name
         self.writeline(f"from {__name__} import HtmlMacro, as_html")
         super().visit_Template(node, frame)
 
     def macro_def(self, macro_ref: MacroRef, frame: Frame) -> None:
-        if frame.eval_ctx.autoescape and not frame.eval_ctx.volatile:
-            # Jinja goes on with `Macro(…)`
+        """Jinja writes the expression `Macro(…)`. A prefix turns it into `HtmlMacro(…)`."""
+        if _is_always_escaped(frame):
             self.write("Html")
         super().macro_def(macro_ref, frame)
 
@@ -53,22 +52,29 @@ class DirectCodeGenerator(CodeGenerator):
         self.write("(")
         self.visit(node.node, frame)
         self.write(")(")
-        self._is_before_arguments = True
-        self.signature(node, frame, {"caller": "caller"} if forward_caller else None)
+        self.write(self._format_arguments(node, frame, forward_caller))
         self.write(")")
 
-    def write(self, x: str) -> None:
+    def _format_arguments(self, node: nodes.Call, frame: Frame, forward_caller: bool) -> str:
+        extra = {}
+        if forward_caller:
+            extra["caller"] = "caller"
+        template_code = self.stream
+        arguments = self.stream = StringIO()
+        self.signature(node, frame, extra)
+        self.stream = template_code
         # Jinja writes a comma before each argument, because its own first one is the function
-        if self._is_before_arguments:
-            self._is_before_arguments = False
-            x = x.removeprefix(", ")
-        super().write(x)
+        return arguments.getvalue().removeprefix(", ")
 
     def _output_child_pre(self, node: nodes.Expr, frame: Frame, finalize: Any) -> None:
-        if frame.eval_ctx.autoescape and not frame.eval_ctx.volatile and finalize.src is None:
+        if _is_always_escaped(frame) and finalize.src is None:
             self.write("as_html(")
         else:
             super()._output_child_pre(node, frame, finalize)
+
+
+def _is_always_escaped(frame: Frame) -> bool:
+    return frame.eval_ctx.autoescape and not frame.eval_ctx.volatile
 
 
 class ConditionalOutput(NodeTransformer):

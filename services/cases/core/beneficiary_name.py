@@ -7,7 +7,7 @@ their children.
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final, NotRequired, TypedDict
 
@@ -148,9 +148,18 @@ def list_masked_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:
             name = names[number]
             # a company's messages have its whole name already
             if name and name != row.company:
-                beside = [names[other] for other in row.newest if other != number][:_MAX_BESIDE]
-                masked[number] = mask_name(name, {other for other in beside if other})
+                masked[number] = mask_name(name, _list_other_names(number, row.newest, names))
     return masked
+
+
+def _list_other_names(number: str, newest: list[str], names: Mapping[str, str | None]) -> set[str]:
+    """Return the names in the applicant's newest other cases, from which the masked name must differ."""
+    others = [other for other in newest if other != number]
+    found = set()
+    for other in others[:_MAX_BESIDE]:
+        if name := names[other]:
+            found.add(name)
+    return found
 
 
 _WORDS: Final = re.compile("[ ·•,，]+")

@@ -22,6 +22,7 @@ from services.notify.preferences.store import LISTED_MAIL
 DIGEST_MAIL = "digest-mail"
 
 # a new delivery is due at the time of its transaction, until `plan` moves it
+# now() is the start of the transaction, and the default of `next_attempt_at`. So this finds the transaction's own rows.
 _NEW = Prepared(
     "new_for_digests",
     "SELECT DISTINCT recipient FROM deliveries"

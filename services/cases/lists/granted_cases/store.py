@@ -31,18 +31,22 @@ _REVOKED_AT: Final = """
             AND h.at >= r.ended_at AND h.event IN ('case.reopened', 'case.result-revoked')
     ), r.ended_at) END
 """
-# `issued` skips through the index from one item to the next. The subqueries stop at the first row of each item.
-_ITEMS: Final = text(
-    f"""
-    WITH RECURSIVE issued AS (
+# A loose index scan: each step jumps to the department's next item, where DISTINCT would read all of its results.
+_APPROVED_ITEMS: Final = """
+    WITH RECURSIVE approved AS (
         SELECT department, '' AS item FROM unnest(CAST(:department_codes AS text[])) AS department
         UNION ALL
         SELECT department, (
             SELECT min(r.item) FROM results r
-            WHERE r.decision = 'approved' AND r.department = issued.department AND r.item > issued.item
-        ) FROM issued WHERE item IS NOT NULL
+            WHERE r.decision = 'approved' AND r.department = approved.department AND r.item > approved.item
+        ) FROM approved WHERE item IS NOT NULL
     )
-    SELECT code FROM (SELECT item FROM issued UNION SELECT unnest(CAST(:own AS text[]))) AS candidates (code)
+    SELECT item FROM approved
+"""
+# OFFSET 0 keeps the planner from turning EXISTS into a join, so each subquery stops at the first row of its item.
+_ITEMS: Final = text(
+    f"""
+    SELECT code FROM (({_APPROVED_ITEMS}) UNION SELECT unnest(CAST(:own AS text[]))) AS candidates (code)
     WHERE EXISTS (SELECT FROM results r WHERE item = code AND {_ISSUED_BY_OFFICE} OFFSET 0)
         OR EXISTS (SELECT FROM cases WHERE item = code AND {_OF_OFFICE} ORDER BY item, number OFFSET 0)
     """

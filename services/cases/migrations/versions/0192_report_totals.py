@@ -26,16 +26,23 @@ class Totals:
     def key(self) -> str:
         return ", ".join(["month", "region", *self.columns])
 
-    def add(self, *changes: str) -> str:
+    def upsert(self, *changes: str) -> str:
+        """Return the statement that adds the rows of the queries `changes` to the totals."""
         # Rows are locked in one order, and not at all if their total stays.
-        return f"""INSERT INTO {self.table} AS known (department, {self.key}, count)
-            SELECT coalesce(department, ''), {self.key}, sum(count) FROM ({" UNION ALL ".join(changes)}) AS changes
-            GROUP BY {self.key}, {self.departments} HAVING sum(count) <> 0 ORDER BY 1, {self.key}
-            ON CONFLICT (department, {self.key}) DO UPDATE SET count = known.count + excluded.count"""
+        return f"""
+            INSERT INTO {self.table} AS known (department, {self.key}, count)
+            SELECT coalesce(department, ''), {self.key}, sum(count)
+            FROM ({" UNION ALL ".join(changes)}) AS changes
+            GROUP BY {self.key}, {self.departments}
+            HAVING sum(count) <> 0
+            ORDER BY 1, {self.key}
+            ON CONFLICT (department, {self.key}) DO UPDATE SET count = known.count + excluded.count
+        """
 
-    def select(self, rows: str, sign: str = "") -> str:
+    def select_changes(self, rows: str, factor: int) -> str:
+        """Return the query for what `rows` contribute: with the factor 1 if they are added, and -1 if removed."""
         columns = ", ".join(["department", "region", *self.columns])
-        return f"SELECT {columns}, {self.month} AS month, {sign}{self.count} AS count FROM {rows}"
+        return f"SELECT {columns}, {self.month} AS month, {factor} * {self.count} AS count FROM {rows}"
 
 
 _TOTALS = (
@@ -58,8 +65,8 @@ def upgrade() -> None:
     for totals in _TOTALS:
         table = totals.table
         columns = "".join(f"{name} {kind} NOT NULL, " for name, kind in totals.columns.items())
-        added = totals.select("added")
-        removed = totals.select("removed", "-")
+        added = totals.select_changes("added", 1)
+        removed = totals.select_changes("removed", -1)
         op.execute(
             f"""
             CREATE TABLE {table} (
@@ -67,12 +74,12 @@ def upgrade() -> None:
                 PRIMARY KEY (department, {totals.key})
             );
             CREATE INDEX {table}_by_month ON {table} (month);
-            {totals.add(totals.select(totals.source))};
+            {totals.upsert(totals.select_changes(totals.source, 1))};
             CREATE FUNCTION update_{table}() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
                 CASE TG_OP
-                    WHEN 'INSERT' THEN {totals.add(added)};
-                    WHEN 'UPDATE' THEN {totals.add(added, removed)};
-                    ELSE {totals.add(removed)};
+                    WHEN 'INSERT' THEN {totals.upsert(added)};
+                    WHEN 'UPDATE' THEN {totals.upsert(added, removed)};
+                    ELSE {totals.upsert(removed)};
                 END CASE;
                 RETURN NULL;
             END $$;
