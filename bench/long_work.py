@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import re
 import time
 import uuid
 from collections.abc import Callable, Iterator
 from datetime import timedelta
 from functools import partial
-from typing import Final
+from typing import Any, Final
 
 import httpx2
 from sqlalchemy import text
@@ -26,6 +27,7 @@ from cli.local.platform import Platform
 from services.cases.archive.ended_cases import MAX_CASES
 from services.cases.core.encryption import ciphers_of
 from tests.support.browsers.page_client import browsing
+from tests.support.factories import city_workbooks
 from tests.support.factories.demo_users import People
 from tests.support.factories.id_numbers import new_id_number
 
@@ -34,6 +36,8 @@ _GROWTH: Final = 10
 _CASES: Final = 10_000
 _DAYS: Final = 20
 _OFFERS: Final = 5_000
+_STAFF: Final = 5_000
+_BROWSER: Final = {"User-Agent": "Mozilla/5.0"}
 _TIMEOUT: Final = 600
 _REFRESH_SECONDS: Final = 0.5
 
@@ -57,6 +61,9 @@ def measure(platform: Platform) -> Iterator[Result]:
     with browsing(base, "operator") as pages:
         name = f"a dry run of {guide_list.GUIDES:,} guides"
         yield from _compare(bystander, name, partial(_check_guides, pages), guide_list.GUIDES)
+        yield from _compare(
+            bystander, f"a city's workbook with {_STAFF:,} staff", partial(_import_staff, pages), _STAFF
+        )
 
 
 def _compare(bystander: Bystander, name: str, work: Callable[[int], None], size: int) -> Iterator[Result]:
@@ -87,27 +94,50 @@ def _download_batch(pages: httpx2.Client, database: Database, count: int) -> Non
     with database.transaction() as session:
         numbers = session.execute(_COPIES, {"offset": 2 * count, "limit": count + 1}).scalars().all()
     batch = {"cursor": encode(numbers[0]), "last": encode(numbers[-1])}
-    pages.get("/department/archive/batch", params=batch, timeout=_TIMEOUT).raise_for_status()
+    _download(pages, "/department/archive/batch", batch)
 
 
 def _export(pages: httpx2.Client, days: int) -> None:
     today = day_of(clock.now())
     asked = {"item": ITEM, "from": str(today - timedelta(days=days)), "until": str(today - timedelta(days=1))}
-    pages.get("/work/granted/export.xlsx", params=asked, timeout=_TIMEOUT).raise_for_status()
+    _download(pages, "/work/granted/export.xlsx", asked)
 
 
 def _upload_offers(pages: httpx2.Client, count: int) -> None:
     sheet = "姓名,身份证号,补贴金额\n" + "".join(f"陈大山,{new_id_number()},600\n" for _ in range(count))
     typed = {"title": "冬季", "last_day": str(day_of(clock.now()) + timedelta(days=30)), "key": str(uuid.uuid4())}
     files = {"file": ("list.csv", sheet.encode())}
-    pages.post(f"/department/offers/new/{offers.ITEM}", data=typed, files=files, timeout=_TIMEOUT).raise_for_status()
+    _wait_for(pages, "POST", f"/department/offers/new/{offers.ITEM}", data=typed, files=files)
 
 
 def _check_guides(pages: httpx2.Client, count: int) -> None:
     files = {"files": ("guides.csv", guide_list.generate(count))}
-    shown = pages.post("/operator/imports", files=files, timeout=_TIMEOUT).raise_for_status()
+    shown = _wait_for(pages, "POST", "/operator/imports", files=files)
+    if 'name="_version"' not in shown.text:
+        raise RuntimeError("the dry run has not ended with a preview")
+
+
+def _import_staff(pages: httpx2.Client, count: int) -> None:
+    # without contacts, so that no invitations are sent beside later measurements
+    staff = [[f"陈{chr(0x4E00 + number)}", "审批人员", "民政局", f"chen-{count}-{number}"] for number in range(count)]
+    content = city_workbooks.workbook(人员=[["姓名", "角色", "部门", "用户名"], *staff])
+    preview = _wait_for(pages, "POST", "/operator/city/workbook", files={"workbook": ("city.xlsx", content)})
+    [sealed] = re.findall(r'name="sealed" value="([^"]+)"', preview.text)
+    shown = _wait_for(pages, "POST", "/operator/city/workbook/import", files={"sealed": (None, sealed)})
+    if "done" not in shown.url.params:
+        raise RuntimeError("the workbook was not imported")
+
+
+def _download(pages: httpx2.Client, url: str, query: dict[str, str]) -> None:
+    shown = _wait_for(pages, "GET", url, params=query)
+    if "content-disposition" not in shown.headers:
+        pages.get(f"{shown.url}/file", timeout=_TIMEOUT).raise_for_status()
+
+
+def _wait_for(pages: httpx2.Client, method: str, url: str, **sent: Any) -> httpx2.Response:
+    """Begin the work as a browser does, and reload its progress page until it has ended."""
+    shown = pages.request(method, url, headers=_BROWSER, timeout=_TIMEOUT, **sent).raise_for_status()
     while "refresh" in shown.headers:
         time.sleep(_REFRESH_SECONDS)
         shown = pages.get(shown.url, timeout=_TIMEOUT).raise_for_status()
-    if 'name="_version"' not in shown.text:
-        raise RuntimeError("the dry run has not ended with a preview")
+    return shown

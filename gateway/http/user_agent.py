@@ -7,6 +7,7 @@ brands are the same in every language.
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 
 MAX_READ = 512
 """How many characters of the header `User-Agent` are read."""
@@ -45,6 +46,12 @@ def name_of(user_agent: str | None) -> str | None:
     text = (user_agent or "")[:MAX_READ]
     found = [_first(names, text) for names in (_BROWSERS, _SYSTEMS)]
     return ", ".join(name for name in found if name) or None
+
+
+def is_browser(headers: Mapping[str, str]) -> bool:
+    """Return whether a request comes from a browser, where somebody has pressed a button. The `User-Agent` of every
+    browser begins with `Mozilla/`, and other clients send their own names."""
+    return headers.get("user-agent", "").startswith("Mozilla/")
 
 
 def can_save(user_agent: str | None) -> bool:

@@ -176,6 +176,7 @@ from gateway.pages.report import leader_report
 from gateway.pages.results import case_result, certificates, granted_cases, licence_changes, verify
 from gateway.pages.tour import page as tour
 from gateway.web import download_fallback
+from gateway.web.page_jobs import pages as page_jobs
 
 ROUTERS: list[tuple[APIRouter, str]] = []
 """The routers of all pages, each with the path prefix of its routes."""
@@ -393,6 +394,7 @@ _add(one_service.router)
 _add(offer_upload.router)
 _add(offer_lists.router)
 _add(granted_cases.router)
+_add(page_jobs.router)
 for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base, VISIT_CHANNEL.base):
     _add(own_offers.router, prefix)
     _add(enquiries.router, prefix)

@@ -157,6 +157,7 @@ async def _lifespan(state: GatewayState) -> AsyncIterator[None]:
         asyncio.create_task(report_startup(state.rpc)),
     ]
     yield
+    background_tasks += state.jobs
     for task in background_tasks:
         task.cancel()
     await asyncio.gather(*background_tasks, return_exceptions=True)

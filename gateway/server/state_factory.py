@@ -53,6 +53,7 @@ def build_state(settings: GatewaySettings, rpc: Rpc, route_index: RouteIndex) ->
         rpc=rpc,
         listeners=Listeners(),
         poller=Poller(rpc, settings.prometheus_url or None),
+        jobs=set(),
         cookies=Cookies(settings),
         ciphers=_build_ciphers(settings),
         tokens=tokens,
@@ -95,4 +96,5 @@ def _build_ciphers(settings: GatewaySettings) -> Ciphers:
         workbook=make_cipher("workbook"),
         table=make_cipher("table"),
         rating=make_cipher("rating"),
+        job=make_cipher("job"),
     )

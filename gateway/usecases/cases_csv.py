@@ -20,28 +20,20 @@ COLUMNS: Final = (
 _TIMES: Final = ("submitted_at", "updated_at")
 
 
-async def stream(
-    rpc: Rpc,
-    actor: Actor,
-    filters: Mapping[str, Any],
-    translate: Catalogue,
-    zone: ZoneInfo,
-    begin: str | None,
-    end: str | None,
-) -> AsyncIterator[bytes]:
-    """Yield the list of cases as lines of a CSV file, from the cursor `begin` to the cursor `end`. Without `end`,
-    continue to the end of the list.
+Pages = AsyncIterator[list[dict[str, Any]]]
+
+
+async def stream(pages: Pages, translate: Catalogue, zone: ZoneInfo) -> AsyncIterator[bytes]:
+    """Yield the list of cases as lines of a CSV file.
 
     If an RPC fails, the download is aborted, so that nobody takes a part for the whole list.
     """
     yield write_file([COLUMNS])
-    async for rows in read_pages(rpc, actor, filters, begin, end):
+    async for rows in pages:
         yield lines([cells(row, translate, zone) for row in rows]).encode()
 
 
-async def read_pages(
-    rpc: Rpc, actor: Actor, filters: Mapping[str, Any], begin: str | None, end: str | None
-) -> AsyncIterator[list[dict[str, Any]]]:
+async def read_pages(rpc: Rpc, actor: Actor, filters: Mapping[str, Any], begin: str | None, end: str | None) -> Pages:
     """Yield the pages of the list from the cursor `begin` to the cursor `end`, or to the end of the list."""
     cursor, is_over = begin, False
     while not is_over:

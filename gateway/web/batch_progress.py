@@ -2,7 +2,8 @@
 
 One request runs batches for about a second. If some are left, its response shows the progress, and has a form that
 continues the action. A script submits that form at once. Each batch is committed, so whoever leaves the page loses
-nothing, and finds the rest in the list where the action began.
+nothing, and finds the rest in the list where the action began. After a batch that has done nothing, the page does not
+continue by itself, because the next one would do the same.
 """
 
 from __future__ import annotations
@@ -27,15 +28,17 @@ class BatchProgress:
         self._page = page
         self._started = time.monotonic()
         self._done = _read_count(posted, "progress_done")
+        self._is_stalled = False
         self.changed = _read_count(posted, "progress_changed")
         self.refusals = text_in(posted, "progress_refusals").splitlines()
 
     @property
     def is_report_due(self) -> bool:
-        return time.monotonic() - self._started >= REPORT_SECONDS
+        return self._is_stalled or time.monotonic() - self._started >= REPORT_SECONDS
 
     def record(self, *, done: int, changed: int, refusals: Sequence[str] = ()) -> None:
         """`done` counts what the batch has taken from the list. `changed` counts the services that it has changed."""
+        self._is_stalled = done == 0
         self._done += done
         self.changed += changed
         self.refusals += refusals
@@ -48,7 +51,12 @@ class BatchProgress:
             ("progress_refusals", "\n".join(self.refusals)),
         ]
         return self._page.render(
-            "shared/batch_progress.html", url=url, fields=[*fields, *carried], done=self._done, total=self._done + left
+            "shared/batch_progress.html",
+            url=url,
+            fields=[*fields, *carried],
+            done=self._done,
+            total=self._done + left,
+            is_stalled=self._is_stalled,
         )
 
 

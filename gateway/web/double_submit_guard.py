@@ -20,6 +20,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from chassis.util import clock
 from gateway.auth.channels import HALL_CHANNEL, channel_for_path
 from gateway.auth.sessions import IGNORED_SUBMITS, LAST_SUBMIT, Cookies
+from gateway.http.user_agent import is_browser
 from gateway.i18n import Catalogue
 from gateway.web.form_recovery import SEEN_AT, add_to_forms
 from gateway.web.templates import static_url
@@ -93,13 +94,7 @@ class SubmitTimeMiddleware:
 
 def _is_press(scope: Scope) -> bool:
     # at the first page of the counter, a card reader has typed and pressed Enter
-    return _is_from_browser(Headers(scope=scope)) and channel_for_path(scope["path"]) is not HALL_CHANNEL
-
-
-def _is_from_browser(headers: Headers) -> bool:
-    """Return whether the request comes from a browser, where somebody has pressed a button. The `User-Agent` of every
-    browser begins with `Mozilla/`, and other clients send their own names."""
-    return headers.get("user-agent", "").startswith("Mozilla/")
+    return is_browser(Headers(scope=scope)) and channel_for_path(scope["path"]) is not HALL_CHANNEL
 
 
 def seen_at(request: Request, cookies: Cookies, template: str, status: int) -> str:
@@ -113,7 +108,7 @@ def seen_at(request: Request, cookies: Cookies, template: str, status: int) -> s
         path.startswith(_EXEMPT_PREFIXES)
         or template == _PROGRESS_TEMPLATE
         or channel_for_path(path) is HALL_CHANNEL
-        or not _is_from_browser(request.headers)
+        or not is_browser(request.headers)
     ):
         # also at the counter's first page: a card reader types at once, and presses Enter
         return ""
@@ -193,7 +188,7 @@ def _seen_time(posted: FormData) -> float:
 def _is_unseen(request: Request, posted: FormData) -> bool:
     since = clock.timestamp() - _seen_time(posted)
     # the clocks of two gateways may differ a little. If they differ by more than any latency, ignore them
-    return -2 * _MAX_LATENCY < since < MIN_VISIBLE_SECONDS and _is_from_browser(request.headers)
+    return -2 * _MAX_LATENCY < since < MIN_VISIBLE_SECONDS and is_browser(request.headers)
 
 
 def _is_confirmation(posted: FormData) -> bool:

@@ -43,6 +43,11 @@ def require_saving(request: Request) -> None:
         raise CannotSave
 
 
+def is_by_ticket(request: Request) -> bool:
+    """Return whether the response goes to the other browser, which gets a file or nothing."""
+    return hasattr(request.state, "is_by_ticket")
+
+
 async def _require_saving_for(page: ThisPage) -> None:
     # whoever has to sign in does that first
     if page.visitor is not None:
@@ -126,7 +131,7 @@ class _Download(Response):
             "raw_path": path.encode(),
             "query_string": query.encode(),
             "headers": [*headers, (b"cookie", cookie.encode())],
-            "state": {},
+            "state": {"is_by_ticket": True},
         }
         await self._page.request.app.router(sub_scope, receive, send_file)
         if not is_forwarded:

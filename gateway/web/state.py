@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -49,6 +50,7 @@ class Ciphers:
     workbook: CookieCipher
     table: CookieCipher
     rating: CookieCipher
+    job: CookieCipher
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,6 +61,8 @@ class GatewayState:
     rpc: Rpc
     listeners: Listeners
     poller: Poller
+    jobs: set[asyncio.Task[None]]
+    """The page jobs that run in this process."""
 
     cookies: Cookies
     ciphers: Ciphers

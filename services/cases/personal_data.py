@@ -205,6 +205,7 @@ TABLES: Final[Tables] = {
     "companies": Personal(
         "members", merge=MOVE, closing=DELETE, export="memberships", retention=Keep("while the person is a member")
     ),
+    "page_jobs": Unowned("four hours after the job has ended", mentions="started_by"),
     "searches_in_vain": Unowned("the next night masks the words"),
     "webhook_deliveries": Unowned("ONEHALL_WEBHOOK_RETENTION_DAYS have passed", mentions="subject body"),
     # Nothing about citizens

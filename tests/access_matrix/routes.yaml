@@ -69,6 +69,7 @@ objects:
   item-review: officers
   listed-item: supervisor
   offer-list: officers
+  page-job: supervisor
   bundle: officers
   bulletin: office
   letters: officers
@@ -505,6 +506,9 @@ routes:
   POST /department/offers/{offer_list}/cancel: {names: offer-list}
   GET /department/offers/{offer_list}/cancel/{line}: {names: offer-list}
   POST /department/offers/{offer_list}/cancel/{line}: {names: offer-list}
+  GET /work/jobs/{job}: {names: page-job}
+  POST /work/jobs/{job}: {names: page-job, once: true}
+  GET /work/jobs/{job}/file: {names: page-job}
   GET /department/items/{code}/review: {names: item-review}
   POST /department/items/{code}/review: {names: item-review, sends: {do: x}}
   GET /department/items/{code}/versions: {names: item-review, may: supervisor}

@@ -41,5 +41,6 @@ async def export_cases(
     if end is not None:
         following = urlencode({**asked, "cursor": end}, doseq=True)
         headers["Link"] = f'</api/v1/cases/export.csv?{following}>; rel="next"'
-    lines = cases_csv.stream(services, actor, asked, catalogue_for(request), zone, cursor, end)
+    pages = cases_csv.read_pages(services, actor, asked, cursor, end)
+    lines = cases_csv.stream(pages, catalogue_for(request), zone)
     return StreamingResponse(lines, media_type=MEDIA_TYPE, headers=headers)

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import Annotated, Any
+from functools import partial
+from typing import Annotated, Any, Final
 
 from fastapi import Query
 from starlette.responses import Response
@@ -15,9 +16,12 @@ from gateway.rpc.methods import cases
 from gateway.usecases.archive.download import Download
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
+from gateway.web.page_jobs.description import list_jobs
+from gateway.web.page_jobs.runner import PageJob
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 
+HERE: Final = "/department/archive"
 router = Router()
 
 Parameter = Annotated[str, Query(max_length=200)]
@@ -28,7 +32,7 @@ async def download_package(page: ThisPage, number: str, internal: bool = False) 
     return await Download(page.request, page.actor, with_internal=internal).send_case(number)
 
 
-@router.get("/department/archive")
+@router.get(HERE)
 async def show_batch(
     page: ThisPage, ended_from: Parameter = "", ended_until: Parameter = "", cursor: Parameter = ""
 ) -> Response:
@@ -40,10 +44,10 @@ async def show_batch(
         batch = await page.call(cases.list_ended_cases, ended_from or None, ended_until or None, None, cursor or None)
     except InvalidInput as invalid:
         return _show_error(page, ended_from, ended_until, invalid)
-    return _show(page, ended_from, ended_until, batch=batch, cursor=cursor, errors={})
+    return _show(page, ended_from, ended_until, batch=batch, cursor=cursor, errors={}, jobs=await list_jobs(page, HERE))
 
 
-@router.get("/department/archive/batch", dependencies=[MayBeSaved])
+@router.get(f"{HERE}/batch", dependencies=[MayBeSaved])
 async def download_batch(
     page: ThisPage,
     ended_from: Parameter = "",
@@ -58,7 +62,11 @@ async def download_batch(
         )
     except InvalidInput as invalid:
         return _show_error(page, ended_from, ended_until, invalid)
-    return await Download(page.request, page.actor, with_internal=internal).send_batch(batch)
+    numbers = [case["number"] for case in batch["items"]]
+    job = PageJob(page, "archive", HERE, " – ".join(numbers[:1] + numbers[1:][-1:]))
+    job.begin_stage("collecting", len(numbers))
+    download = Download(page.request, page.actor, with_internal=internal)
+    return await job.respond(partial(download.send_batch, batch, job.advance))
 
 
 def _show_error(page: Page, ended_from: str, ended_until: str, invalid: InvalidInput) -> Response:

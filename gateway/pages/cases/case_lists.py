@@ -6,6 +6,7 @@ from __future__ import annotations
 import asyncio
 import re
 from collections.abc import AsyncIterator, Callable, Sequence
+from functools import partial
 from typing import Annotated, Any, Final, NamedTuple
 from urllib.parse import urlencode
 
@@ -27,6 +28,8 @@ from gateway.rpc.methods import cases
 from gateway.usecases import cases_csv
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.page_jobs.description import list_jobs
+from gateway.web.page_jobs.runner import PageJob
 from gateway.web.problems import describe_error
 from onehall.contracts import typed
 from onehall.contracts.actors import CHANNELS
@@ -35,6 +38,7 @@ from onehall.contracts.errors import InvalidInput, NotFound
 router = Router(prefix="/cases")
 
 PAGE_SIZE: Final = 20
+_EXPORT: Final = "/cases/export"
 _MAX_EXTERNAL: Final = 5
 EMPTY: Final[CaseList] = {"items": [], "next": None}
 
@@ -213,6 +217,7 @@ async def show_files(page: ThisPage, filters: PageFilters, cursor: Cursor = None
         files=urlencode({name: value for name, value in this.items() if value}),
         following=f"/cases/export?{urlencode(following)}" if end else None,
         shown=_describe_filters(page, filters),
+        jobs=await list_jobs(page, _EXPORT),
     )
 
 
@@ -245,7 +250,7 @@ def _word(page: Page, family: str | None, value: str) -> str:
 
 @router.get("/export.xlsx", dependencies=[MayBeSaved])
 async def export_workbook(page: ThisPage, filters: PageFilters, cursor: Cursor = None) -> Response:
-    return await _export(page, filters, cursor, cases_xlsx.stream, workbooks.MEDIA_TYPE, "xlsx")
+    return await _export(page, filters, cursor, partial(cases_xlsx.stream, page.rpc), workbooks.MEDIA_TYPE, "xlsx")
 
 
 @router.get("/export.csv", dependencies=[MayBeSaved])
@@ -264,5 +269,14 @@ async def _export(
     end = (await page.call(cases.get_end_of_case_rows, dict(filters), cursor))["next"]
     zone = page.state.zone
     headers = {"Cache-Control": "no-store", "Content-Disposition": dated_attachment("cases", zone, extension)}
-    content = stream(page.rpc, page.actor, filters, page.translate, zone, cursor, end)
-    return StreamingResponse(content, media_type=media_type, headers=headers)
+    chosen = [value for _, value in _describe_filters(page, filters)]
+    job = PageJob(page, "cases", _EXPORT, " · ".join([*chosen, extension.upper()]))
+    job.begin_stage("collecting", await page.call(cases.get_case_row_count, dict(filters), cursor))
+
+    async def read_pages() -> cases_csv.Pages:
+        async for rows in cases_csv.read_pages(page.rpc, page.actor, filters, cursor, end):
+            yield rows
+            job.advance(len(rows))
+
+    content = stream(read_pages(), page.translate, zone)
+    return await job.send(StreamingResponse(content, media_type=media_type, headers=headers))

@@ -17,7 +17,6 @@ from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases
 from gateway.usecases import cases_csv
 from gateway.web.outcome_words import name_outcome
-from onehall.contracts.actors import Actor
 
 COLUMNS: Final = (
     *("number", "item", "status", "submitted", "decided", "due", "due-on", "statutory-due-on", "answer-by"),
@@ -25,24 +24,12 @@ COLUMNS: Final = (
 )
 
 
-async def stream(
-    rpc: Rpc,
-    actor: Actor,
-    filters: Mapping[str, Any],
-    translate: Catalogue,
-    zone: ZoneInfo,
-    begin: str | None,
-    end: str | None,
-) -> AsyncIterator[bytes]:
-    """Yield the workbook, from the cursor `begin` to the cursor `end`, or to the end of the list.
-
-    It is yielded in one piece. This is still an iterator, so that cancelling the download also stops the work on the
-    workbook.
-    """
+async def stream(rpc: Rpc, pages: cases_csv.Pages, translate: Catalogue, zone: ZoneInfo) -> AsyncIterator[bytes]:
+    """Yield the workbook in one piece. This is still an iterator, so that cancelling the download stops the work."""
     names = _Names(rpc, translate)
 
     async def parts() -> AsyncIterator[list[Row]]:
-        async for rows in cases_csv.read_pages(rpc, actor, filters, begin, end):
+        async for rows in pages:
             await names.add(rows)
             yield await asyncio.to_thread(list, (cells(row, names, zone) for row in rows))
 

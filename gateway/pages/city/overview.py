@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
@@ -25,6 +26,7 @@ from gateway.rpc.methods import cases
 from gateway.web import form_recovery
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.page_jobs.description import FoundJob, list_jobs
 from gateway.web.problems import describe_error
 from onehall.contracts.city import KINDS, CitySource, Site
 from onehall.contracts.errors import InvalidInput, TextChanged
@@ -56,7 +58,8 @@ class Draft:
 
 @router.get("")
 async def show_city(page: ThisPage) -> Response:
-    return _render(page, await page.call_as_oneself(cases.get_city_source))
+    source = await page.call_as_oneself(cases.get_city_source)
+    return _render(page, source, jobs=await list_jobs(page, f"{HERE}/workbook"))
 
 
 @router.post("")
@@ -163,7 +166,9 @@ def _saved_logo(page: Page, draft: Draft) -> LogoPreview | None:
     return LogoPreview(branding.logo, branding.compact_logo, branding.app_icon(192), branding.colour)
 
 
-def _render(page: Page, source: CitySource, draft: Draft | None = None, status: int = 200) -> Response:
+def _render(
+    page: Page, source: CitySource, draft: Draft | None = None, status: int = 200, jobs: Sequence[FoundJob] = ()
+) -> Response:
     now = site_form.fields_of(source["site"])
     draft = draft or Draft(FormData(), MergeResult(now))
     used = site_form.used_links(draft.fields.typed) + site_form.used_links(now)
@@ -175,6 +180,7 @@ def _render(page: Page, source: CitySource, draft: Draft | None = None, status: 
         is_from_file=source["source"] == "file",
         saved=source["site"],
         draft=draft,
+        jobs=jobs,
         logo_preview=draft.logo_preview or _saved_logo(page, draft),
         is_preview=draft.is_preview and status == 200,
         # the checklist asks for the privacy notice, so its link opens that section

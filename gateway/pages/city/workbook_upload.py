@@ -1,7 +1,8 @@
 """`/operator/city/workbook`: downloads the city's workbook, shows what an uploaded one would change, and imports it.
 
-The preview carries the workbook encrypted in its form, so the platform stores no list of staff that nobody confirms.
-The confirmation reviews it again, and saves it only if the differences are still those that were shown.
+The preview carries the workbook encrypted in its form, so the platform keeps no list of staff that nobody confirms,
+except for some hours as the outcome of a page job. The confirmation reviews it again, and saves it only if the
+differences are still those that were shown.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ import asyncio
 import base64
 import zlib
 from dataclasses import dataclass
+from functools import partial
 from typing import Any, Final
 
 from fastapi import Request
@@ -27,10 +29,12 @@ from gateway.pages.city.workbook.import_plan import is_undecided
 from gateway.pages.city.workbook.importer import Review
 from gateway.pages.city.workbook.layout import MAX_BYTES
 from gateway.pages.city.workbook.report import LIMITS, report_of
-from gateway.pages.tables.upload import HELD, hold, read_upload
+from gateway.pages.tables.upload import HELD, Upload, hold, read_upload
 from gateway.rpc.methods import cases, identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.page_jobs.description import list_jobs
+from gateway.web.page_jobs.runner import PageJob
 from gateway.web.state import get_state
 from onehall.contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable, TextChanged
@@ -42,11 +46,16 @@ _MAX_FIELDS: Final = 10
 router = Router(prefix=HERE)
 
 
-@dataclass(frozen=True)
+@dataclass
 class _Services:
+    """The calls also show how far the work is. A review begins with the source, and then reads the workbook."""
+
     page: Page
+    job: PageJob
+    unsaved: int = 0
 
     async def get_city_source(self) -> CitySource:
+        self.job.begin_stage("reading")
         return await self.page.call(cases.get_city_source)
 
     async def get_in_use(self) -> InUse:
@@ -58,14 +67,25 @@ class _Services:
         return await self.page.call(cases.change_directory, change, revision, in_use, dry_run)
 
     async def import_staff(self, rows: list[StaffRow], dry_run: bool, disable_missing: bool) -> StaffImportResult:
-        return await Owner(self.page, HERE).call(identity.import_staff, rows, dry_run, disable_missing)
+        if dry_run:
+            self.job.begin_stage("checking")
+        result = await Owner(self.page, HERE).call(identity.import_staff, rows, dry_run, disable_missing)
+        if not dry_run:
+            self.job.advance(self.unsaved - result["remaining"])
+            self.unsaved = result["remaining"]
+        return result
+
+    async def save(self, reviewed: Review) -> None:
+        self.unsaved = len(reviewed.staff)
+        self.job.begin_stage("saving", self.unsaved)
+        await importer.save(reviewed, self)
 
 
 @router.get("")
 @router.get("/import")
 async def show_upload(page: ThisPage) -> Response:
     _require_operator(page)
-    return _render(page)
+    return _render(page, jobs=await list_jobs(page, HERE))
 
 
 @router.get("/template.xlsx", dependencies=[MayBeSaved])
@@ -93,11 +113,14 @@ async def preview(page: ThisPage) -> Response:
     if not upload.content:
         reason = "workbook.expired" if HELD in upload.posted else "workbook.choose-file"
         return _render(page, 422, fault=page.translate(reason))
+    job = PageJob(page, "city-check", HERE)
+    return await job.respond(partial(_check, page, _Services(page, job), upload))
+
+
+async def _check(page: Page, services: _Services, upload: Upload) -> Response:
     disable_missing = "disable_missing" in upload.posted
     try:
-        reviewed = await importer.review(
-            upload.content, _Services(page), upload.choices, disable_missing=disable_missing
-        )
+        reviewed = await importer.review(upload.content, services, upload.choices, disable_missing=disable_missing)
     except ServiceUnavailable:
         return _render(page, 503, fault=page.translate("workbook.not-checked"))
     if is_undecided(reviewed.plan):
@@ -114,20 +137,25 @@ async def confirm(page: ThisPage) -> Response:
     shown = await asyncio.to_thread(_open, page.request, text_in(posted, "sealed"))
     if shown is None or shown["by"] != page.signed_in.actor.subject:
         return _render(page, 422, fault=page.translate("workbook.expired"))
+    job = PageJob(page, "city-import", HERE)
+    return await job.respond(partial(_try_import, page, _Services(page, job), shown))
+
+
+async def _try_import(page: Page, services: _Services, shown: dict[str, Any]) -> Response:
     try:
-        return await _import(page, shown)
+        return await _import(page, services, shown)
     except ServiceUnavailable:
         return _render(page, 503, fault=page.translate("workbook.interrupted"))
 
 
-async def _import(page: Page, shown: dict[str, Any]) -> Response:
-    content, services = shown["content"], _Services(page)
+async def _import(page: Page, services: _Services, shown: dict[str, Any]) -> Response:
+    content = shown["content"]
     choices = shown["choices"]
     reviewed = await importer.review(content, services, choices, disable_missing=shown["disable_missing"])
     if reviewed.digest != shown["digest"] or reviewed.plan["errors"]:
         return await _preview(page, content, reviewed, has_changed=True)
     try:
-        await importer.save(reviewed, services)
+        await services.save(reviewed)
     except importer.Refused, TextChanged:
         reviewed = await importer.review(content, services, choices, disable_missing=shown["disable_missing"])
         return await _preview(page, content, reviewed, has_changed=True)

@@ -6,9 +6,9 @@ It replaces no file. So a name that matches by accident destroys nothing, and a 
 from __future__ import annotations
 
 import re
-import time
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import Final
 
 from starlette.responses import Response
@@ -24,13 +24,14 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.documents.blank_form_matching import FormIndex, Match
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
+from gateway.web.page_jobs.description import FoundJob, list_jobs
+from gateway.web.page_jobs.runner import PageJob
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 
-router = Router(prefix="/department/blank-forms")
+HERE: Final = "/department/blank-forms"
+router = Router(prefix=HERE)
 
-MAX_SECONDS: Final = 40
-"""Proxies usually wait for a minute."""
 _SYSTEM_FILE: Final = re.compile(r"(?:^|/)(?:\.[^./]|~\$|__MACOSX/|Thumbs\.db$|desktop\.ini$)")
 
 
@@ -45,7 +46,8 @@ class _File:
 
 @router.get("")
 async def show_missing_blanks(page: ThisPage) -> Response:
-    return _render(page, await page.call_as_oneself(cases.get_service_forms), [])
+    forms = await page.call_as_oneself(cases.get_service_forms)
+    return _render(page, forms, [], jobs=await list_jobs(page, HERE))
 
 
 @router.post("")
@@ -60,11 +62,26 @@ async def upload_blanks(page: ThisPage) -> Response:
     page.require_same_opener(posted.fields)
     if not files:
         return _render(page, forms, [], page.translate("document.nothing-chosen"))
+    job = PageJob(page, "blanks", HERE)
+    return await job.respond(partial(_attach_all, page, job, forms, files))
+
+
+async def _attach_all(page: Page, job: PageJob, forms: list[ServiceForm], files: list[_File]) -> Response:
     index = FormIndex(forms)
-    deadline = time.monotonic() + MAX_SECONDS
     # a file for one service wins over one of the same name for all
     matches = sorted(((file, index.match(file.path)) for file in files), key=lambda pair: len(pair[1].forms))
-    return _render(page, forms, [(file.path, await _attach(page, file, match, deadline)) for file, match in matches])
+    # one file may go to hundreds of forms
+    job.begin_stage("saving", sum(len(_list_lacking(match)) for _, match in matches))
+    outcomes = []
+    for file, match in matches:
+        outcomes.append((file.path, await _attach(page, job, file, match)))
+    return _render(page, forms, outcomes)
+
+
+def _list_lacking(match: Match) -> list[ServiceForm]:
+    if match.is_ambiguous:
+        return []
+    return [form for form in match.forms if match.kind not in form["kinds"]]
 
 
 async def _receive(posted: FileForm) -> list[_File]:
@@ -80,17 +97,15 @@ async def _receive(posted: FileForm) -> list[_File]:
     return [file for file in files if not _SYSTEM_FILE.search(file.path)]
 
 
-async def _attach(page: Page, file: _File, match: Match, deadline: float) -> str:
+async def _attach(page: Page, job: PageJob, file: _File, match: Match) -> str:
     """Attach a file to the forms that lack it, and return the outcome in words."""
     translate = page.translate
     if match.is_ambiguous:
         return translate("bulk-blanks.ambiguous")
-    lacking = [form for form in match.forms if match.kind not in form["kinds"]]
+    lacking = _list_lacking(match)
     if not lacking:
         return translate("bulk-blanks.kept" if match.forms else "bulk-blanks.unmatched")
     for form in lacking:
-        if time.monotonic() > deadline:
-            return translate("bulk-blanks.left")
         slot = (form["item"], form["document"], match.kind)
         try:
             begun = await page.call_as_oneself(cases.begin_blank_form, *slot, name_of(file.path, match.kind))
@@ -99,11 +114,20 @@ async def _attach(page: Page, file: _File, match: Match, deadline: float) -> str
             return describe_error(error.faults[0], translate)
         await page.call_as_oneself(cases.attach_blank_form, *slot, begun["id"], stored)
         form["kinds"].append(match.kind)
+        job.advance()
     names = translate("list.separator").join(dict.fromkeys(form["item_name"] for form in lacking))
     return translate("bulk-blanks.attached", kind=translate(f"blank-forms.{match.kind}"), names=names)
 
 
-def _render(page: Page, forms: list[ServiceForm], outcomes: list[tuple[str, str]], fault: str = "") -> Response:
+def _render(
+    page: Page,
+    forms: list[ServiceForm],
+    outcomes: list[tuple[str, str]],
+    fault: str = "",
+    jobs: Sequence[FoundJob] = (),
+) -> Response:
     missing = [form for form in forms if "blank" not in form["kinds"]]
     status = 422 if fault else 200
-    return page.render("documents/bulk_blank_forms.html", status, missing=missing, outcomes=outcomes, fault=fault)
+    return page.render(
+        "documents/bulk_blank_forms.html", status, missing=missing, outcomes=outcomes, fault=fault, jobs=jobs
+    )

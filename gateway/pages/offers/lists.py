@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from functools import partial
 from typing import Annotated, Final
 
 from fastapi import Path, Query
@@ -17,6 +18,8 @@ from gateway.usecases.filing_context import account_of
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.page_jobs.description import list_jobs
+from gateway.web.page_jobs.runner import PageJob
 from onehall.contracts.errors import ActionNotAllowed, NotFound
 
 HERE: Final = "/department/offers"
@@ -27,7 +30,8 @@ Line = Annotated[int, Path(ge=1, lt=10**9)]
 
 @router.get("")
 async def show_offer_lists(page: ThisPage, number: PageNumber = 1) -> Response:
-    return page.render("offers/lists.html", found=await page.call(cases.get_offer_lists, number), number=number)
+    found = await page.call(cases.get_offer_lists, number)
+    return page.render("offers/lists.html", found=found, number=number, jobs=await list_jobs(page, HERE))
 
 
 @router.get("/{offer_list:code}")
@@ -83,10 +87,18 @@ async def cancel_offer(page: ThisPage, offer_list: str, line: Line) -> Response:
 
 @router.get("/{offer_list:code}/export.xlsx", dependencies=[MayBeSaved])
 async def export_offer_list(page: ThisPage, offer_list: str) -> Response:
+    found = await page.call(cases.get_offer_list_summary, offer_list)
+    job = PageJob(page, "offers-export", f"{HERE}/{offer_list}", found["title"])
+    job.begin_stage("collecting", found["row_count"])
+    return await job.respond(partial(_export, page, job, offer_list))
+
+
+async def _export(page: Page, job: PageJob, offer_list: str) -> Response:
     book = ListWorkbook(page.translate)
     line = 0
     while rows := await page.call(cases.get_offer_export, offer_list, line):
         await asyncio.to_thread(book.add, rows)
+        job.advance(len(rows))
         line = rows[-1]["line"] + 1
     sheets = await asyncio.to_thread(book.to_sheets)
     return await send_workbook(page, *sheets)
@@ -119,4 +131,5 @@ async def _show(page: Page, offer_list: str, line: int = 0, obstacle: str = "", 
         other_names=other_names,
         line=line,
         obstacle=obstacle,
+        jobs=await list_jobs(page, f"{HERE}/{offer_list}"),
     )

@@ -7,6 +7,7 @@ import hashlib
 import uuid
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any, Final, NamedTuple
 
 from starlette.datastructures import FormData
@@ -37,6 +38,8 @@ from gateway.pages.tables.upload import Upload, hold, read_upload
 from gateway.rpc.methods import cases, identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.page_jobs.description import FoundJob, list_jobs
+from gateway.web.page_jobs.runner import PageJob
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 
@@ -56,7 +59,8 @@ class _Problems(NamedTuple):
 
 @router.get("/{code:code}")
 async def show_offer_upload(page: ThisPage, code: str) -> Response:
-    return _render(page, await page.call(cases.get_listed_item, code), FormData(), {})
+    item = await page.call(cases.get_listed_item, code)
+    return _render(page, item, FormData(), {}, jobs=await list_jobs(page, f"{HERE}/new/{code}"))
 
 
 @router.get("/{code:code}/blank.xlsx", dependencies=[MayBeSaved])
@@ -69,6 +73,11 @@ async def download_blank_list(page: ThisPage, code: str) -> Response:
 async def upload_offer_list(page: ThisPage, code: str) -> Response:
     item = await page.call(cases.get_listed_item, code)
     upload = await read_upload(page, _MAX_BYTES, _MAX_FIELDS)
+    job = PageJob(page, "offers-upload", f"{HERE}/new/{code}", text_in(upload.posted, "title")[:MAX_TITLE])
+    return await job.respond(partial(_take_list, page, job, item, upload))
+
+
+async def _take_list(page: Page, job: PageJob, item: ListedItem, upload: Upload) -> Response:
     choices = upload.choices | read_decisions(upload.posted) if upload.is_held else {}
     reader = ListReader(item, page.translate)
     try:
@@ -81,7 +90,7 @@ async def upload_offer_list(page: ThisPage, code: str) -> Response:
     problems = _Problems({})
     # the first page names wrong rows too, or a corrected file would have to be reviewed all over again
     if number in (None, 1):
-        problems = await _find_problems(page, new, found, reader.headings)
+        problems = await _find_problems(page, job, new, found, reader.headings)
     if number or problems.faults or not is_settled(found.review):
         sections = found.unread.pages[number - 1] if number else []
         answered = upload.posted.getlist("unread_section") if upload.is_held and not revisited else []
@@ -99,7 +108,7 @@ async def upload_offer_list(page: ThisPage, code: str) -> Response:
             sections=sections,
             undecided=[section for section in sections if section.id in answered and not section.is_decided],
         )
-    await _save(page, new, found)
+    await _save(page, job, new, found)
     return RedirectResponse(f"{HERE}/{new['id']}", 303)
 
 
@@ -115,7 +124,9 @@ async def _read(page: Page, reader: ListReader, upload: Upload, choices: Choices
     return await asyncio.to_thread(reader.read, tables, choices)
 
 
-async def _find_problems(page: Page, new: NewList, found: ReadList, headings: Mapping[str, str]) -> _Problems:
+async def _find_problems(
+    page: Page, job: PageJob, new: NewList, found: ReadList, headings: Mapping[str, str]
+) -> _Problems:
     """Rows are checked only when it is decided how they are read."""
     translate = page.translate
     if found.review["missing"] or list_open_doubts(found.review):
@@ -124,7 +135,7 @@ async def _find_problems(page: Page, new: NewList, found: ReadList, headings: Ma
         reason = "list-offer.all-left-out" if found.unread.list_excluded_lines() else "list-offer.no-rows"
         return _Problems({"file": translate(reason)})
     try:
-        errors = [*found.errors, *await _check(page, new, found.rows, headings)]
+        errors = [*found.errors, *await _check(page, job, new, found.rows, headings)]
     except InvalidInput as error:
         faults = {fault["pointer"][1:]: describe_error(fault, translate) for fault in error.faults}
         if "last_day" in faults:
@@ -157,9 +168,12 @@ def _split(rows: list[SheetRow]) -> list[list[SheetRow]]:
     return [rows[start : start + BATCH_SIZE] for start in range(0, len(rows), BATCH_SIZE)]
 
 
-async def _check(page: Page, new: NewList, rows: list[SheetRow], headings: Mapping[str, str]) -> list[tuple[int, str]]:
+async def _check(
+    page: Page, job: PageJob, new: NewList, rows: list[SheetRow], headings: Mapping[str, str]
+) -> list[tuple[int, str]]:
     translate = page.translate
     errors = []
+    job.begin_stage("checking", len(rows))
     for batch in _split(rows):
         for fault in await page.call(cases.get_offer_faults, new, batch):
             line, column, *within = fault["pointer"].split("/")[2:]
@@ -167,10 +181,12 @@ async def _check(page: Page, new: NewList, rows: list[SheetRow], headings: Mappi
             if column != "number":
                 label = headings.get(within[0], within[0]) if within else translate("list-offer.name")
                 errors.append((int(line), translate("form.fault", label=label, fault=describe_error(fault, translate))))
+        job.advance(len(batch))
     return errors
 
 
-async def _save(page: Page, new: ReviewedList, found: ReadList) -> None:
+async def _save(page: Page, job: PageJob, new: ReviewedList, found: ReadList) -> None:
+    job.begin_stage("saving", len(found.rows))
     for unread in found.unread.describe_pages():
         await page.call(cases.save_unread_cells, new, unread)
     batches = _split(found.rows)
@@ -181,6 +197,7 @@ async def _save(page: Page, new: ReviewedList, found: ReadList) -> None:
         people = [row for row in batch if not row["is_company"]]
         accounts = await page.call(identity.get_listed_accounts, [[row["number"], row["name"]] for row in people])
         await page.call(cases.save_offer_rows, sent, [_match(row, accounts) for row in batch])
+        job.advance(len(batch))
 
 
 def _match(row: SheetRow, accounts: Mapping[str, str | None]) -> MatchedRow:
@@ -206,6 +223,8 @@ def _render(
     posted: FormData,
     faults: dict[str, str],
     errors: Sequence[tuple[int, str]] = (),
+    *,
+    jobs: Sequence[FoundJob] = (),
     **review: Any,
 ) -> Response:
     return page.render(
@@ -216,6 +235,7 @@ def _render(
         typed=posted,
         key=str(uuid.uuid4()),
         faults=faults,
+        jobs=jobs,
         wrong_lines=_group(errors),
         max_rows=MAX_ROWS,
         max_title=MAX_TITLE,

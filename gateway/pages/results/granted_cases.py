@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Mapping, Sequence
-from typing import Annotated
+from typing import Annotated, Final
 
 from fastapi import Query
 from starlette.responses import Response, StreamingResponse
@@ -19,10 +19,13 @@ from gateway.pages.results.granted_xlsx import GrantedWorkbook
 from gateway.rpc.methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
+from gateway.web.page_jobs.description import list_jobs
+from gateway.web.page_jobs.runner import PageJob
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 
-router = Router(prefix="/work/granted")
+HERE: Final = "/work/granted"
+router = Router(prefix=HERE)
 
 Parameter = Annotated[str, Query(max_length=200)]
 FirstDay = Annotated[str, Query(alias="from", max_length=200)]
@@ -45,20 +48,24 @@ async def export_granted_cases(
         return await _show(page, 422, errors)
     name = build_file_name(translate.pick(found["item_name"]), f"{since}_{until}", extension="xlsx")
     headers = {"Cache-Control": "no-store", "Content-Disposition": attachment(name)}
-    content = _stream_workbook(page, found["numbers"], since, until)
-    return StreamingResponse(content, media_type=workbooks.MEDIA_TYPE, headers=headers)
+    job = PageJob(page, "granted", HERE, f"{translate.pick(found['item_name'])} · {since} – {until}")
+    content = _stream_workbook(page, job, found["numbers"], since, until)
+    return await job.send(StreamingResponse(content, media_type=workbooks.MEDIA_TYPE, headers=headers))
 
 
-async def _stream_workbook(page: Page, numbers: list[str], since: str, until: str) -> AsyncIterator[bytes]:
+async def _stream_workbook(
+    page: Page, job: PageJob, numbers: list[str], since: str, until: str
+) -> AsyncIterator[bytes]:
     """Yield the workbook in one piece, because its columns depend on all rows.
 
-    The headers have been sent by now, so the browser lists the download, and the officer can leave the page. If an RPC
-    fails, the download is aborted, so that nobody pays from a part of the table.
+    If an RPC fails, the download is aborted, so that nobody pays from a part of the table.
     """
     book = GrantedWorkbook(page.translate)
+    job.begin_stage("collecting", len(numbers))
     for start in range(0, len(numbers), BATCH_SIZE):
         batch = await page.call(cases.list_granted_rows, numbers[start : start + BATCH_SIZE], since, until)
         await asyncio.to_thread(book.add, batch)
+        job.advance(BATCH_SIZE)
     sheets = await asyncio.to_thread(book.to_sheets)
     yield await workbooks.workbook(*sheets)
 
@@ -73,6 +80,7 @@ async def _show(page: Page, status: int, errors: Mapping[str, str]) -> Response:
         max_days=found["max_days"],
         asked=page.request.query_params,
         errors=errors,
+        jobs=await list_jobs(page, HERE),
     )
 
 

@@ -1,6 +1,7 @@
 """Reads a form with a table, and carries the file from one page to the next while the person decides its doubts.
 
-The page has the file encrypted in a hidden field, so the platform stores no table that nobody has confirmed.
+The page has the file encrypted in a hidden field, so the platform stores no table that nobody has confirmed. Only a
+page that has taken long is kept for some hours (`gateway.web.page_jobs`).
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import AsyncGenerator, AsyncIterator
+from collections.abc import AsyncGenerator, AsyncIterator, Callable
 from contextlib import AsyncExitStack, aclosing
 from datetime import datetime
 from typing import Final
@@ -67,9 +67,10 @@ class Download:
     async def send_case(self, number: str) -> Response:
         return await self._respond(self._stream_case(number), f"case-{number}")
 
-    async def send_batch(self, batch: EndedCases) -> Response:
+    async def send_batch(self, batch: EndedCases, on_case: Callable[[], None] = lambda: None) -> Response:
         numbers = [case["number"] for case in batch["items"]]
-        return await self._respond(self._stream_batch(batch), "-".join(["cases", *numbers[:1], *numbers[1:][-1:]]))
+        name = "-".join(["cases", *numbers[:1], *numbers[1:][-1:]])
+        return await self._respond(self._stream_batch(batch, on_case), name)
 
     async def _export(self, number: str) -> Export:
         export: Export = await self._rpc.call(cases.export_case, number, self._with_internal)
@@ -86,11 +87,12 @@ class Download:
             yield piece
         yield self._zip.finish()
 
-    async def _stream_batch(self, batch: EndedCases) -> AsyncGenerator[bytes]:
+    async def _stream_batch(self, batch: EndedCases, on_case: Callable[[], None]) -> AsyncGenerator[bytes]:
         translate = self._translate
         rows: list[list[object]] = [[translate(key) for key in _COLUMNS]]
         blank = [""] * (len(_COLUMNS) - 2)
         for case in batch["items"]:
+            on_case()
             try:
                 export = await self._export(case["number"])
             except ActionNotAllowed, NotFound, NotPermitted:

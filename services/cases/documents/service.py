@@ -15,6 +15,7 @@ from services.cases.documents.declarations.service import DeclarationEntrypoints
 from services.cases.documents.evidence.service import EvidenceEntrypoints
 from services.cases.documents.evidence_sources import store as sources
 from services.cases.documents.notices import queries as notices
+from services.cases.documents.page_jobs import commands as page_jobs
 from services.cases.documents.prefilling.service import PrefillingEntrypoints
 from services.cases.documents.records.service import RecordEntrypoints
 from services.cases.documents.registries.metrics import registry_question_oldest_seconds
@@ -34,6 +35,12 @@ class DocumentEntrypoints(
 ):
     claim_files_key = rpc_in_transaction(files_key.claim_files_key)
     get_notice = rpc_in_transaction(notices.get_notice)
+
+    begin_page_job = rpc_in_transaction(page_jobs.begin_page_job)
+    report_page_job = rpc_in_transaction(page_jobs.report_page_job)
+    discard_page_job = rpc_in_transaction(page_jobs.discard_page_job)
+    get_page_job = rpc_in_transaction(page_jobs.get_page_job)
+    list_page_jobs = rpc_in_transaction(page_jobs.list_page_jobs)
 
     plan_seals = rpc_in_transaction(seal_tasks.plan_seals)
     take_due_seals = rpc_in_transaction(seal_tasks.take_due_seals)

@@ -75,6 +75,13 @@ def get_end(tx: Transaction, asked: Mapping[str, Any] | None, cursor: str | None
     return {"next": encode(last[0]) if len(last) == 2 else None}
 
 
+def count_rows(tx: Transaction, asked: Mapping[str, Any] | None, cursor: str | None) -> int:
+    """Return how many rows the file has that begins at `cursor`."""
+    list_filters, scope = _filters_and_scope(tx, asked)
+    found = queries.find(tx, scope, list_filters, with_notes=roles.is_staff(tx.actor))
+    return store.count_keys(tx.session, scope, list_filters, found, _after(list_filters, cursor), MAX_ROWS)
+
+
 def _filters_and_scope(tx: Transaction, params: Mapping[str, Any] | None) -> tuple[Filters, Scope]:
     list_filters = filters.read(params)
     if tx.actor.act is not None or tx.actor.mandate is not None:

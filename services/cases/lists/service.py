@@ -26,6 +26,7 @@ class ListEntrypoints(OverviewEntrypoints):
     list_cases = rpc_in_transaction(queries.list_cases)
     list_case_rows = rpc_in_transaction(export.list_rows)
     get_end_of_case_rows = rpc_in_transaction(export.get_end)
+    get_case_row_count = rpc_in_transaction(export.count_rows)
     list_granted_services = rpc_in_transaction(granted_cases.list_granted_services)
     list_granted_cases = rpc_in_transaction(granted_cases.list_granted_cases)
     list_granted_rows = rpc_in_transaction(granted_cases.list_granted_rows)

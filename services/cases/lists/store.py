@@ -214,6 +214,16 @@ def list_keys(
     return [_key(filters, *row) for row in rows]
 
 
+def count_keys(
+    session: Session, scope: Scope, filters: Filters, found: SearchMatches | None, after: str | None, limit: int
+) -> int:
+    keys, values = _keys(scope, filters, found, after, limit)
+    if not keys:
+        return 0
+    count = text(f"SELECT count(*) FROM ({keys}) AS listed")  # noqa: S608
+    return int(session.execute(count, values | _bind_hall(session, scope)).scalar_one())
+
+
 def _bind_hall(session: Session, scope: Scope) -> dict[str, Any]:
     if not scope.is_of_hall:
         return {}

@@ -1423,6 +1423,21 @@ CREATE TABLE opinions (
     ended_by text
 );
 
+CREATE TABLE page_jobs (
+    id uuid NOT NULL,
+    started_by text NOT NULL,
+    rights text NOT NULL,
+    place text NOT NULL,
+    sealed text NOT NULL,
+    status text DEFAULT 'running'::text NOT NULL,
+    stage text NOT NULL,
+    done integer NOT NULL,
+    total integer NOT NULL,
+    started_at timestamp with time zone NOT NULL,
+    heartbeat_at timestamp with time zone NOT NULL,
+    discard_at timestamp with time zone NOT NULL
+);
+
 CREATE TABLE process_starts (
     process text NOT NULL,
     commit text NOT NULL,
@@ -2004,7 +2019,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0193');
+INSERT INTO alembic_version VALUES ('0194');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2384,6 +2399,9 @@ ALTER TABLE ONLY open_figures
 
 ALTER TABLE ONLY opinions
     ADD CONSTRAINT opinions_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY page_jobs
+    ADD CONSTRAINT page_jobs_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY process_starts
     ADD CONSTRAINT process_starts_pkey PRIMARY KEY (process);

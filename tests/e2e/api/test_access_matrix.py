@@ -27,6 +27,7 @@ from tests.access_matrix.calls import SIGN_IN, Attempt, Calls
 from tests.access_matrix.company import company, company_rows
 from tests.access_matrix.department_objects import FORM_ITEM, OfficeObjects
 from tests.access_matrix.external_case_objects import ExternalCaseObjects
+from tests.access_matrix.job_objects import JobObjects
 from tests.access_matrix.membership_objects import MembershipObjects
 from tests.access_matrix.objects import Objects
 from tests.access_matrix.partner_objects import PartnerObjects
@@ -95,6 +96,7 @@ def objects(
             of_partner,
             of_site,
             RecordObjects(issuer),
+            JobObjects(everybody["supervisor"], platform.environment["ONEHALL_CASES_DATABASE_URL"]),
             OfficeObjects(everybody, endpoint.url, register),
         )
 

@@ -345,6 +345,8 @@ DEFAULTS: dict[str, Any] = {
     "identity.list_mandates": {"received": [], "given": []},
     "identity.get_staff_names": {},
     "cases.get_city": None,
+    "cases.list_page_jobs": [],
+    "cases.get_case_row_count": 0,
     "identity.list_access_changes": {"keys": [], "cursor": "1/1:1:", "after": None},
     "cases.get_guide": {"life_events": [], "themes": [], "popular": [], "total": 0},
     "cases.get_offered_at": {"popular": [], "themes": [], "total": 0},

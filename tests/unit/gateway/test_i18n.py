@@ -14,7 +14,7 @@ import yaml
 
 from chassis.diagnostics.findings import State
 from chassis.domain.case_record import InternalKind
-from chassis.domain.responses import erasures
+from chassis.domain.responses import erasures, page_jobs
 from chassis.domain.responses.granted_cases import RowKind
 from chassis.domain.responses.proposals import Cause, Stage
 from chassis.util.po_files import read_catalogue
@@ -37,6 +37,7 @@ from gateway.pages.platform.monitoring import diagram
 from gateway.pages.platform.monitoring.capabilities import CAPABILITIES
 from gateway.pages.platform.monitoring.health import Health
 from gateway.pages.results import granted_xlsx
+from gateway.web.page_jobs import description as job_description
 from gateway.web.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
 from gateway.web.template_loader import list_template_files
 from onehall.contracts import access, topology
@@ -87,7 +88,7 @@ KEY_PREFIXES = (
     *("place-kind.", "place-kinds.", "place-import.ask-", "place-figures.shown-", "published-places.good-"),
     *("erasure.kind-", "erasure.reason-", "erasure.state-"),
     *("case-notice.title.", "case-notice.opening.", "case-notice.row.", "case-notice.seal.", "case-notice.copy."),
-    "opening.office-lacks-",
+    "opening.office-lacks-", "job-kind.", "job-stage.", "job-status.",
     *("paper.", "paper-for-staff.", "counter-paper.", "work.paper-"),
     *("for-whom.account.", "for-whom.choice.", "for-whom.relation.", "for-whom.title.", "item-relation."),
     "blank-unreadable.", "once-per.", "held-by.",
@@ -362,6 +363,9 @@ def test_every_code_has_a_translation() -> None:
         *(f"granted-entered-by.{route}" for route in (*get_args(Route), "unknown")),
         *(f"granted-kind.{kind}" for kind in get_args(RowKind) if kind != "new"),
         *(f"granted-period.{period}" for period in get_args(Period)),
+        *(f"job-kind.{kind}" for kind in get_args(job_description.Kind)),
+        *(f"job-stage.{stage}" for stage in get_args(page_jobs.Stage)),
+        *(f"job-status.{status}" for status in get_args(page_jobs.Status)),
         *(f"case-column.{column}" for column in cases_xlsx.COLUMNS),
         *(f"opinion-column.{column}" for columns in xlsx_exports.COLUMNS.values() for column in columns),
     }

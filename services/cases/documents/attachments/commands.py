@@ -44,6 +44,7 @@ from services.cases.documents.attachments.access import (
 )
 from services.cases.documents.attachments.domain import Attachment, Document
 from services.cases.documents.attachments.views import attachment_view, to_check_view
+from services.cases.documents.page_jobs import store as job_store
 from services.cases.rules import validation
 
 CHECK_LEASE = timedelta(minutes=3)
@@ -230,10 +231,11 @@ def take_unchecked(tx: Transaction) -> list[dict[str, Any]]:
 
 def take_unwanted(tx: Transaction) -> list[str]:
     """Return ids of attachments whose bytes must be removed: abandoned, expired, refused, or of a deleted draft.
-    Discarded blanks and samples are among them."""
+    Discarded blanks and samples, and the outcomes of page jobs, are among them."""
     _require_platform(tx.actor)
     blanks = blank_form_store.list_discarded(tx.session, tx.now, CLEANUP_BATCH_SIZE)
-    return blanks + [row.id for row in store.take_unwanted(tx.session, tx.now, CHECK_LEASE, CLEANUP_BATCH_SIZE)]
+    jobs = job_store.list_discarded(tx.session, tx.now, CLEANUP_BATCH_SIZE)
+    return blanks + jobs + [row.id for row in store.take_unwanted(tx.session, tx.now, CHECK_LEASE, CLEANUP_BATCH_SIZE)]
 
 
 def forget_attachments(tx: Transaction, ids: list[str]) -> None:
@@ -241,6 +243,7 @@ def forget_attachments(tx: Transaction, ids: list[str]) -> None:
     known = [str(uuid.UUID(each)) for each in ids]
     store.forget(tx.session, known)
     blank_form_store.forget(tx.session, known)
+    job_store.forget(tx.session, known)
 
 
 def _check(tx: Transaction, attachment: Attachment, outcome: dict[str, Any]) -> Attachment:

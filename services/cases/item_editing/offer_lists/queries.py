@@ -70,6 +70,10 @@ def get_listed_item(tx: Transaction, item: str) -> ListedItem:
     return _describe_item(tx, access.require_listed_item(tx, item))
 
 
+def get_offer_list_summary(tx: Transaction, list_id: str) -> ListSummary:
+    return _summarize(tx, access.require_list(tx, list_id))
+
+
 def get_offer_list(tx: Transaction, list_id: str, first_line: int = 0) -> ListDetail:
     offer_list = access.require_list(tx, list_id)
     offers = store.load_page(tx, offer_list.id, first_line, PAGE_SIZE + 1)

@@ -16,6 +16,7 @@ class OfferListEntrypoints(CasesBase):
     save_unread_cells = rpc_in_transaction(upload.save_unread_cells)
     save_offer_rows = rpc_in_transaction(upload.save_offer_rows)
     get_offer_list = rpc_in_transaction(queries.get_offer_list)
+    get_offer_list_summary = rpc_in_transaction(queries.get_offer_list_summary)
     get_offer_list_review = rpc_in_transaction(review.get_offer_list_review)
     get_offer_export = rpc_in_transaction(queries.get_offer_export)
     approve_offer_list = rpc_in_transaction(commands.approve_offer_list)

@@ -41,6 +41,7 @@ from tests.support.checks.case_packages import open_batch, open_package
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.factories.sample_files import PDF
+from tests.support.gateway.page_jobs import browsing_jobs
 
 pytestmark = pytest.mark.slow
 
@@ -450,3 +451,16 @@ def test_the_package_and_the_personal_data_export_say_for_whom_a_case_was(office
     }
     assert "孙德厚" in pypdfium2.PdfDocument(package.files["case.pdf"])[0].get_textpage().get_text_bounded()
     assert office.call("list_own_cases", None, None)["items"][0]["for_whom"] == package.record["for_whom"]
+
+
+def test_a_long_batch_shows_its_progress_and_is_found_again(office):
+    numbers = {office.end_another() for _ in range(3)}
+    office.page(office.supervisor)
+    del office.rpc.answers["cases.list_page_jobs"]
+    with browsing_jobs(office.client) as browser:
+        browser.hold_at("cases.export_case", 2)
+        url = browser.begin("GET", "/department/archive/batch?ended_from=2026-03-02&ended_until=2026-03-02")
+        browser.wait_for_progress(url, 2, 3)
+        assert f'href="{url}"' in browser.get("/department/archive").text
+        browser.finish()
+        assert open_batch(browser.get(f"{url}/file")).keys() == numbers

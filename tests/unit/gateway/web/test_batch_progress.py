@@ -54,6 +54,16 @@ def test_opening_and_closing_keep_their_search_and_their_count(wish: str) -> Non
     assert rpc.of("cases.set_items_online") == [(wish == "open", None, "dog")] * 3
 
 
+def test_a_batch_that_does_nothing_ends_the_action(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(batch_progress, "REPORT_SECONDS", 3_600)
+    batches = [{"codes": ["a"], "left": 2}, {"codes": [], "left": 2}]
+    _, gateway = signed_in({"cases.set_items_online": lambda *_: batches.pop(0)}, roles=SUPERVISOR)
+    page = gateway.post("/department/items?lang=en", data={"open": "*"})
+    assert read_progress(page) == (1, 3)
+    assert "The work has stopped" in page.text
+    assert "form-post" not in page.text
+
+
 @pytest.mark.parametrize("typed", ["-1", "x", "²", "9" * 5_000], ids=["negative", "letter", "superscript", "long"])
 def test_a_count_that_is_no_number_begins_at_zero(typed: str) -> None:
     _, gateway = signed_in({"cases.set_items_online": {"codes": ["a"], "left": 1}}, roles=SUPERVISOR)

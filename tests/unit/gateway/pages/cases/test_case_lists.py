@@ -99,7 +99,7 @@ def test_export_stream_is_aborted_if_the_service_fails() -> None:
     rpc, written = FakeRpc({"cases.list_case_rows": page}), []
 
     async def take() -> None:
-        parts = rows.stream(rpc, OFFICER, {}, CATALOGUES["en"], SHANGHAI, None, None)  # type: ignore[arg-type]
+        parts = rows.stream(rows.read_pages(rpc, OFFICER, {}, None, None), CATALOGUES["en"], SHANGHAI)  # type: ignore[arg-type]
         async for part in parts:
             written.append(part)  # noqa: PERF401 - what came before it broke off counts
 

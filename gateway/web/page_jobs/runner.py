@@ -1,0 +1,190 @@
+"""Runs the work of a route, and moves it into the background if it takes long."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import suppress
+from functools import partial
+from typing import Final
+
+from starlette.datastructures import Headers
+from starlette.responses import RedirectResponse, Response, StreamingResponse
+from starlette.types import Message
+
+from chassis.domain.responses.page_jobs import JobReport, Stage, Status
+from gateway.auth.channels import WEB_CHANNEL
+from gateway.auth.tokens import tokens_in_use
+from gateway.files.store import STORE_ERRORS, in_thread
+from gateway.http.head_requests import is_head
+from gateway.http.user_agent import is_browser
+from gateway.rpc.methods import cases
+from gateway.web.download_fallback import is_by_ticket
+from gateway.web.page import Page
+from gateway.web.page_jobs.description import HERE, PART, Description, Kind
+from onehall.contracts.errors import ServiceUnavailable
+
+log = logging.getLogger(__name__)
+
+QUICK_SECONDS: Final = 2.0
+REPORT_SECONDS: Final = 1.0
+_MAX_PIECES: Final = 256
+"""How many pieces of a streamed response wait in memory. The work then pauses until they are stored."""
+
+Work = Callable[[], Awaitable[Response]]
+
+
+class PageJob:
+    """`place` is the path of the page that lists the job. `detail` tells it from the others there."""
+
+    def __init__(self, page: Page, kind: Kind, place: str, detail: str = "") -> None:
+        self._page = page
+        self._place = place
+        self._description = Description(kind, detail, again="")
+        self._stage: Stage = "reading"
+        self._done = 0
+        self._total = 0
+        self._headers = Headers()
+        self._pieces: asyncio.Queue[bytes] = asyncio.Queue(_MAX_PIECES)
+        if page.request.method == "GET":
+            self._description.again = page.path_and_query
+            self._stage = "collecting"
+
+    def begin_stage(self, stage: Stage, total: int = 0) -> None:
+        self._stage = stage
+        self._done = 0
+        self._total = total
+
+    def advance(self, count: int = 1) -> None:
+        self._done = min(self._done + count, self._total)
+
+    async def send(self, response: StreamingResponse) -> Response:
+        """Like `respond`, for work that is done while the body is read."""
+
+        async def get_response() -> Response:
+            return response
+
+        return await self.respond(get_response)
+
+    async def respond(self, work: Work) -> Response:
+        """The request's body must have been read."""
+        request = self._page.request
+        # these cannot use a progress page, so they wait for the response
+        if (
+            not is_browser(request.headers)
+            or is_head()
+            or is_by_ticket(request)
+            or self._page.channel is not WEB_CHANNEL
+        ):
+            return await work()
+        producer = asyncio.create_task(self._produce(work))
+        try:
+            await asyncio.wait([producer], timeout=QUICK_SECONDS)
+            if producer.done():
+                producer.result()
+                return StreamingResponse(self._read_pieces(), self._description.status, self._headers)
+            # a double click aborts the first request
+            if self._description.again and await request.is_disconnected():
+                producer.cancel()
+                return Response(status_code=204)
+            job = await self._page.call_as_oneself(cases.begin_page_job, self._place, self._describe("running"))
+        except BaseException:
+            producer.cancel()
+            raise
+        task = asyncio.create_task(self._finish(job, producer))
+        self._page.state.jobs.add(task)
+        task.add_done_callback(self._page.state.jobs.discard)
+        return RedirectResponse(f"{HERE}/{job}", 303)
+
+    async def _produce(self, work: Work) -> None:
+        request = self._page.request
+        try:
+            response = await self._handle_errors(work)
+            # the client's connection may end long before the response does
+            await response(request.scope, asyncio.Future, self._take)
+        finally:
+            self._pieces.shutdown()
+
+    async def _handle_errors(self, work: Work) -> Response:
+        """A refusal gets the same page as in a request, such as the redirect to a fresh sign-in."""
+        request = self._page.request
+        try:
+            return await work()
+        except Exception as error:
+            for error_class in type(error).__mro__:
+                if handle := request.app.exception_handlers.get(error_class):
+                    response: Response = await handle(request, error)
+                    return response
+            raise
+
+    async def _take(self, message: Message) -> None:
+        if message["type"] == "http.response.start":
+            self._headers = Headers(raw=message["headers"])
+            self._description.status = message["status"]
+            for name, value in self._headers.items():
+                if name != "set-cookie":
+                    self._description.headers[name] = value
+        elif message["body"]:
+            self._description.length += len(message["body"])
+            await self._pieces.put(message["body"])
+
+    async def _read_pieces(self) -> AsyncIterator[bytes]:
+        with suppress(asyncio.QueueShutDown):
+            while True:
+                yield await self._pieces.get()
+
+    async def _finish(self, job: str, producer: asyncio.Task[None]) -> None:
+        writer = asyncio.create_task(self._store(job, producer))
+        status: Status = "interrupted"
+        try:
+            while await self._is_wanted(job):
+                if writer.done():
+                    writer.result()
+                    status = "done"
+                    break
+                await asyncio.wait([writer], timeout=REPORT_SECONDS)
+        except Exception:
+            log.exception("the job %s (%s) has failed", job, self._description.kind)
+        finally:
+            producer.cancel()
+            writer.cancel()
+            await asyncio.gather(producer, writer, return_exceptions=True)
+            # without this report, the job counts as interrupted, and its file is removed when it expires
+            with suppress(ServiceUnavailable, *STORE_ERRORS):
+                if not await self._report(job, status) or status != "done":
+                    await in_thread(self._page.state.files.store.remove, job)
+
+    async def _store(self, job: str, producer: asyncio.Task[None]) -> None:
+        store = self._page.state.files.store
+        file = await in_thread(store.create, job, PART)
+        try:
+            async for piece in self._read_pieces():
+                await in_thread(file.write, piece)
+            await producer
+            await in_thread(file.close)
+        except BaseException as error:
+            with suppress(*STORE_ERRORS):
+                await in_thread(partial(file.abort, is_unavailable=isinstance(error, STORE_ERRORS)))
+            raise
+
+    async def _is_wanted(self, job: str) -> bool:
+        """Like a download, a job ends with the access under which it began."""
+        try:
+            for token in tuple(tokens_in_use.get() or ()):
+                if not await self._page.state.tokens.is_in_force(token):
+                    return False
+        except ServiceUnavailable:
+            return False
+        try:
+            return await self._report(job, "running")
+        except ServiceUnavailable:
+            # the work itself fails if it needs `cases` now
+            return True
+
+    async def _report(self, job: str, status: Status) -> bool:
+        return await self._page.call_as_oneself(cases.report_page_job, job, self._describe(status))
+
+    def _describe(self, status: Status) -> JobReport:
+        sealed = self._description.seal(self._page)
+        return JobReport(status=status, stage=self._stage, done=self._done, total=self._total, sealed=sealed)

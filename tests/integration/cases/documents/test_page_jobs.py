@@ -1,0 +1,277 @@
+"""Long work on a page shows its progress, can be left, and is found again by nobody but the person who began it."""
+
+import io
+import re
+import uuid
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from openpyxl import load_workbook
+
+from chassis.domain.responses.page_jobs import KEPT_HOURS
+from gateway.files.upload_checks import Checker
+from gateway.pages.offers import upload
+from gateway.web.page_jobs import runner
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.city import empty_directory
+from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable, SignInTooOld
+from services.cases.documents.page_jobs import commands, store
+from services.cases.lists import export
+from tests.support.cases.attachments import Scanner
+from tests.support.cases.driver import Driver
+from tests.support.cases.offers import EDITOR, ITEM, LAST_DAY, OfferDriver, Person
+from tests.support.factories.city_workbooks import SHEETS, workbook
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.factories.sample_files import PDF
+from tests.support.gateway.fakes import make_gateway_client, web_session
+from tests.support.gateway.item_editing import ReplicaRpc
+from tests.support.gateway.page_jobs import browsing_jobs
+
+pytestmark = pytest.mark.slow
+
+UPLOAD = f"/department/offers/new/{ITEM}"
+WORKBOOK = "/operator/city/workbook"
+REPORT = {"status": "running", "stage": "reading", "done": 0, "total": 0, "sealed": ""}
+
+
+@pytest.fixture(scope="module")
+def city(cases_database):
+    city = OfferDriver(cases_database)
+    city.publish_subsidy(ITEM)
+    return city
+
+
+@pytest.fixture
+def editor():
+    return replace(EDITOR, subject=str(uuid.uuid4()))
+
+
+def open_gateway(city, actor, **answers):
+    session = web_session(roles=list(actor.roles), department=actor.department, sub=actor.subject)
+    rpc = ReplicaRpc(city.replica, {"identity.get_web_session": session, "identity.get_listed_accounts": {}})
+    del rpc.answers["cases.list_page_jobs"], rpc.answers["cases.get_case_row_count"]
+    rpc.answers |= answers
+    client = make_gateway_client(rpc)
+    client.cookies.set("onehall_web", "w-1")
+    return client
+
+
+@pytest.fixture
+def browser(city, editor):
+    with browsing_jobs(open_gateway(city, editor)) as browser:
+        yield browser
+
+
+@pytest.fixture
+def download(city):
+    return f"/department/offers/{city.upload(Person(city), Person(city))}/export.xlsx"
+
+
+def fill_list(*numbers):
+    sheet = "姓名,身份证号,补贴金额\n" + "".join(f"陈大山,{number},600\n" for number in numbers)
+    return {"data": {"title": "陈家村", "last_day": LAST_DAY}, "files": {"file": ("list.csv", sheet.encode())}}
+
+
+def id_of(url):
+    return url.rpartition("/")[2]
+
+
+def has_file(browser, url):
+    return browser.client.state.files.store.has_file(id_of(url))
+
+
+def test_quick_work_is_one_step(browser, download, monkeypatch):
+    monkeypatch.setattr(runner, "QUICK_SECONDS", 3_600)
+    assert load_workbook(io.BytesIO(browser.get(download).content)).worksheets[1].max_row == 3
+    saved = browser.request("POST", UPLOAD, **fill_list(new_id_number()))
+    assert saved.headers["location"].startswith("/department/offers/")
+    assert "/work/jobs/" not in browser.get("/department/offers").text
+
+
+def test_another_client_than_a_browser_waits_for_its_file(browser, download):
+    assert browser.get(download, headers={}).content.startswith(b"PK")
+
+
+def test_an_upload_shows_its_progress_and_is_found_again_at_another_gateway(city, editor, browser, monkeypatch):
+    monkeypatch.setattr(upload, "BATCH_SIZE", 2)
+    browser.hold_at("cases.save_offer_rows", 2)
+    url = browser.begin("POST", UPLOAD, **fill_list(*(new_id_number() for _ in range(5))))
+    assert "Saving" in browser.wait_for_progress(url, 2, 5)
+    other = open_gateway(city, editor)
+    for place in (UPLOAD, "/department/offers"):
+        assert f'href="{url}"' in other.get(place).text
+    browser.finish()
+    offer_list = id_of(other.get(url).headers["location"])
+    assert city.read(offer_list)["row_count"] == 5
+    assert "陈家村" not in str(city.sql("SELECT * FROM page_jobs"))
+
+
+def test_the_errors_of_an_upload_are_its_outcome_and_are_stored_encrypted(browser):
+    url = browser.begin("POST", UPLOAD, **fill_list("123"))
+    browser.finish()
+    shown = browser.get(url)
+    assert (shown.status_code, shown.headers["cache-control"]) == (422, "no-store")
+    assert "陈家村" in shown.text
+    [stored] = [found for found in browser.client.state.files.store.list_objects() if found.file_id == id_of(url)]
+    assert stored.key_id
+    assert browser.get(f"{url}/file").status_code == 404
+
+
+def test_only_whoever_began_a_download_gets_it_and_only_with_the_same_rights(city, editor, browser, download):
+    url = browser.begin("GET", download)
+    assert browser.get(f"{url}/file").status_code == 404
+    browser.finish()
+    assert f'href="{url}"' in browser.get(download.removesuffix("/export.xlsx")).text
+    assert f'href="{url}/file"' in browser.get(url).text
+    file = browser.get(f"{url}/file")
+    assert file.headers["content-disposition"].startswith('attachment; filename="offers-')
+    assert load_workbook(io.BytesIO(file.content)).worksheets[1].max_row == 3
+    for changes in ({"subject": "colleague"}, {"roles": ()}, {"roles": ("officer",)}, {"department": "police"}):
+        other = open_gateway(city, replace(editor, **changes))
+        assert [other.get(url).status_code, other.get(f"{url}/file").status_code] == [404, 404]
+        assert url not in other.get("/department/offers").text
+
+
+def test_the_tables_of_cases_count_their_rows(city, editor, browser, monkeypatch):
+    people = [Person(city) for _ in range(3)]
+    city.offer(*people)
+    for person in people:
+        person.file()
+    monkeypatch.setattr(export, "PAGE_SIZE", 2)
+    browser.hold_at("cases.list_case_rows", 2)
+    url = browser.begin("GET", "/cases/export.xlsx")
+    browser.wait_for_progress(url, 2, 3)
+    assert f'href="{url}"' in browser.get("/cases/export").text
+    browser.finish()
+    assert load_workbook(io.BytesIO(browser.get(f"{url}/file").content)).active.max_row == 4
+
+
+def test_the_table_of_granted_cases_counts_its_cases(city, editor):
+    answers = {
+        "cases.list_granted_cases": {"item_name": {"zh-Hans": "取暖补贴"}, "numbers": ["1"] * 150},
+        "cases.list_granted_rows": {"rows": [], "withheld": []},
+    }
+    with browsing_jobs(open_gateway(city, editor, **answers)) as browser:
+        browser.hold_at("cases.list_granted_rows", 2)
+        url = browser.begin("GET", f"/work/granted/export.xlsx?item={ITEM}&from=2026-01-01&until=2026-01-31")
+        assert "2026-01-31" in browser.wait_for_progress(url, 100, 150)
+        browser.finish()
+        assert browser.get(f"{url}/file").content.startswith(b"PK")
+
+
+def test_blanks_count_the_forms_that_get_them(city, editor):
+    form = {"item_name": "养蜂登记", "department": "civil-affairs", "document": "form", "name": "养蜂登记申请表"}
+    answers = {
+        "cases.get_service_forms": [form | {"item": code, "kinds": []} for code in "abc"],
+        "cases.begin_blank_form": lambda *_: {
+            "id": str(uuid.uuid4()),
+            "extension": "pdf",
+            "types": ["pdf"],
+            "most_bytes": 10**6,
+        },
+        "cases.attach_blank_form": None,
+    }
+    client = open_gateway(city, editor, **answers)
+    client.state.files.checker = Checker(client.state.rpc, client.state.files.store, Scanner())
+    with browsing_jobs(client) as browser:
+        browser.hold_at("cases.attach_blank_form", 3)
+        url = browser.begin("POST", "/department/blank-forms", files={"files": ("养蜂登记申请表.pdf", PDF)})
+        browser.wait_for_progress(url, 2, 3)
+        assert f'href="{url}"' in browser.get("/department/blank-forms").text
+        browser.finish()
+        assert "added to: 养蜂登记" in browser.get(url).text
+
+
+def test_a_restart_interrupts_a_download_which_can_be_repeated(browser, download):
+    browser.hold_at("cases.get_offer_export", 1)
+    url = browser.begin("GET", download)
+    browser.wait_for_progress(url, 0, 2)
+    browser.stop_gateway()
+    shown = browser.get(url)
+    assert "was interrupted" in shown.text
+    assert f'href="{download}"' in shown.text
+    assert "refresh" not in shown.headers
+    assert not has_file(browser, url)
+
+
+def test_a_download_that_fails_halfway_gives_no_part_of_its_file(city, editor):
+    with browsing_jobs(open_gateway(city, editor, **{"cases.list_case_rows": ServiceUnavailable("cases")})) as browser:
+        url = browser.begin("GET", "/cases/export.csv")
+        browser.finish()
+        assert "was interrupted" in browser.get(url).text
+        assert browser.get(f"{url}/file").status_code == 404
+        assert not has_file(browser, url)
+
+
+def test_cancelling_ends_the_work(browser, download):
+    browser.hold_at("cases.get_offer_export", 1)
+    url = browser.begin("GET", download)
+    browser.wait_for_progress(url, 0, 2)
+    assert browser.request("POST", url).headers["location"] == download.removesuffix("/export.xlsx")
+    browser.wait_for_end()
+    assert browser.get(url).status_code == 404
+    assert not has_file(browser, url)
+
+
+def test_the_work_ends_with_the_access_under_which_it_began(city, editor, browser, download, monkeypatch):
+    async def has_ended(_):
+        return False
+
+    browser.hold_at("cases.get_offer_export", 1)
+    url = browser.begin("GET", download)
+    browser.wait_for_progress(url, 0, 2)
+    monkeypatch.setattr(browser.client.state.tokens, "is_in_force", has_ended)
+    browser.wait_for_end()
+    assert city.call("get_page_job", id_of(url), actor=editor)["status"] == "interrupted"
+
+
+def test_the_job_of_a_killed_gateway_is_interrupted_and_then_expires(cases_database, editor):
+    city = Driver(cases_database)
+    job = city.call("begin_page_job", "/", REPORT, actor=editor)
+    assert city.call("get_page_job", job, actor=editor)["status"] == "running"
+    assert job not in city.call("take_unwanted", actor=SYSTEM)
+    assert city.call("get_page_job", job, actor=editor, at=city.now + 2 * store.MAX_SILENCE)["status"] == "interrupted"
+    later = city.now + timedelta(hours=KEPT_HOURS)
+    with pytest.raises(NotFound):
+        city.call("get_page_job", job, actor=editor, at=later)
+    assert job in city.call("take_unwanted", actor=SYSTEM, at=later)
+    city.call("forget_attachments", [job], actor=SYSTEM)
+    assert not city.sql("SELECT id FROM page_jobs WHERE CAST(id AS text) = :id", id=job)
+
+
+def test_only_staff_have_jobs_and_only_their_newest(city, editor):
+    with pytest.raises(NotPermitted):
+        city.call("begin_page_job", "/", REPORT, actor=Actor("ann", "web"))
+    jobs = [city.call("begin_page_job", "/", REPORT, actor=editor) for _ in range(commands.MAX_KEPT + 1)]
+    assert [job["id"] for job in city.call("list_page_jobs", "/", actor=editor)] == jobs[:0:-1]
+
+
+def test_the_workbook_of_a_city_is_checked_and_saved_in_jobs(city):
+    added = {"row": 0, "username": "chen", "name": "陈静", "change": "added", "fields": [], "invitation": "print"}
+    result = {"differences": [added] * 3, "errors": [], "notes": [], "missing": 0, "post_changes": []}
+    remaining = iter((3, 3, 1, 0))
+    source = {"revision": 3, "source": "database", "directory": empty_directory(), "site": {}}
+    answers = {
+        "cases.get_city_source": source,
+        "cases.change_directory": {"revision": 3, "differences": [], "errors": []},
+        "identity.get_in_use": {"departments": [], "halls": []},
+        "identity.import_staff": lambda *_: result | {"remaining": next(remaining)},
+    }
+    files = {"workbook": ("city.xlsx", workbook(**SHEETS))}
+    with browsing_jobs(open_gateway(city, Actor("olga", "web", roles=("operator",)), **answers)) as browser:
+        check = browser.begin("POST", WORKBOOK, files=files)
+        browser.finish()
+        [sealed] = re.findall(r'name="sealed" value="([^"]+)"', browser.get(check).text)
+        browser.hold_at("identity.import_staff", 3)
+        url = browser.begin("POST", f"{WORKBOOK}/import", files={"sealed": (None, sealed)})
+        browser.wait_for_progress(url, 2, 3)
+        for place in (WORKBOOK, "/operator/city"):
+            assert f'href="{url}"' in browser.get(place).text
+        browser.finish()
+        assert browser.get(url).headers["location"] == f"{WORKBOOK}?done=invited"
+
+        browser.client.state.rpc.answers["identity.import_staff"] = SignInTooOld()
+        url = browser.begin("POST", WORKBOOK, files=files)
+        browser.finish()
+        assert "fresh=true" in browser.get(url).headers["location"]
