@@ -6,7 +6,9 @@ from typing import Annotated, Any, Final, Literal, NotRequired, TypedDict
 
 from chassis.domain.responses.erasures import ErasurePlace
 from chassis.domain.responses.form_prints import FormPrint
+from chassis.domain.responses.grounds import Grounds, Person
 from chassis.domain.responses.notices import Notice
+from chassis.domain.responses.printed_results import PrintedResult
 
 SCHEMA_VERSION: Final = 1
 
@@ -90,14 +92,6 @@ class AppliedFor(TypedDict):
     person: NamedPerson | None
     account: NamedAccount | None
     named_by_officer: NamedPerson | None
-
-
-class Person(TypedDict):
-    """Somebody who has acted. `system` is the department's own system in which they did."""
-
-    account: str
-    name: str | None
-    system: str | None
 
 
 class Entry(TypedDict):
@@ -211,61 +205,6 @@ class Download(TypedDict):
     at: str
     role: str
     channel: str
-
-
-class CheckOutcome(TypedDict):
-    """`outcome` is `passed` or `nothing-to-check`."""
-
-    check: str
-    outcome: str
-
-
-class DocumentGround(TypedDict):
-    """`proof` is `fetched`, `seen`, `waived`, `generated` or `unread`."""
-
-    code: str
-    name: Texts
-    proof: str
-
-
-class ValueGround(TypedDict):
-    """`source` is `account`, `document`, `list`, `predecessor`, `office` or `statement`."""
-
-    title: Texts
-    source: str
-    document: Texts | None
-
-
-class ListRow(TypedDict):
-    title: str
-    line: int
-    approved_by: Person | None
-    approved_at: str | None
-
-
-class Signature(TypedDict):
-    """`by` is null in the applicant's export of their personal data."""
-
-    role: Literal["proposed", "reviewed", "signed"]
-    by: Person | None
-    at: str
-
-
-class Grounds(TypedDict):
-    """What a decision rests on. Only an automatic one has `checks` and `documents`. `warnings` are the confirmed ones
-    that concern no other case. They are null if the caller did not ask for warnings. `reason` is
-    null unless the officer has written it for the case file. Only a decision that was proposed and then signed has
-    `signatures`."""
-
-    is_automatic: bool
-    checks: list[CheckOutcome]
-    documents: list[DocumentGround]
-    values: list[ValueGround]
-    list_row: ListRow | None
-    warnings: list[str] | None
-    steps_not_passed: list[Texts]
-    reason: str | None
-    signatures: NotRequired[list[Signature]]
 
 
 class Result(TypedDict):
@@ -423,7 +362,7 @@ class Export(TypedDict):
     internal: InternalRecord | None
     service: dict[str, Any]
     stored: dict[str, StoredFile]
-    printed: dict[str, dict[str, Any]]
+    printed: dict[str, PrintedResult]
     forms: NotRequired[dict[str, FormPrint]]
     """the confirmed forms by path, if there are any"""
     notices: NotRequired[list[Notice]]

@@ -7,31 +7,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
-from typing import Final, TypedDict
+from typing import Final
 
+from chassis.domain.responses.remedy import Remedy
 from chassis.domain.withholding import UNKNOWN
 from chassis.util import yaml_files
 from onehall.contracts.events import CaseNotAccepted, CaseRefused, CaseResultRevoked
 
 ADVERSE_EVENTS: Final = (CaseRefused.type, CaseNotAccepted.type, CaseResultRevoked.type)
 """Their entries in the history have the `remedy` among their details, if one was recorded."""
-
-
-class Remedy(TypedDict, total=False):
-    """Where a decision can be challenged, as it was known at the decision."""
-
-    authority: dict[str, str]
-    """the reviewing authority, if the city has entered it"""
-    address: dict[str, str]
-    url: str
-    phone: str
-    """of the deciding office, if the authority is unknown"""
-    review_first: bool
-    """a suit is only possible after a review"""
-    names_silence: bool
-    """the document also says what to do if the reviewer stays silent"""
-    withholding: str
-    """in a request for government information, what the officer has withheld and why, or `unknown`"""
 
 
 @dataclass(frozen=True, slots=True)

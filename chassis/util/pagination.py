@@ -91,11 +91,14 @@ def page[T](rows: Sequence[T], limit: int, key: Callable[[T], str], view: Callab
 
     `rows` must have been read with `limit + 1`: the extra row shows that there is a next page.
     """
-    shown = rows[:limit]
-    return {
-        "items": [view(row) for row in shown],
-        "next": encode(key(shown[-1])) if len(rows) > limit else None,
-    }
+    return {"items": [view(row) for row in rows[:limit]], "next": cursor_after(rows, limit, key)}
+
+
+def cursor_after[T](rows: Sequence[T], limit: int, key: Callable[[T], str]) -> str | None:
+    """Return the cursor of the page after the first `limit` rows, or None if there is no further row."""
+    if len(rows) <= limit:
+        return None
+    return encode(key(rows[limit - 1]))
 
 
 def invalid_cursor() -> InvalidInput:

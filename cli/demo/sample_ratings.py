@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any, Final
+from typing import Final
 
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.responses.encounters import CaseEncounters
 from cli.demo import texts
 from cli.demo.sample_applications import Person
 from cli.demo.sample_cases import DEPARTMENT, Staff
@@ -38,7 +39,7 @@ _KNOWN: Final = text("SELECT count(*) FROM ratings WHERE number = ANY (:numbers)
 
 @dataclass(frozen=True, slots=True)
 class Rating:
-    case: dict[str, Any]
+    case: CaseEncounters
     """With its encounters, as `cases` describes it to `rating`."""
     person: Person
     score: int

@@ -7,15 +7,14 @@ from typing import Any, Literal
 from pydantic import Field
 
 from chassis.domain.case_record import Retention
-from chassis.domain.responses import LanguageText, documents
+from chassis.domain.responses import LanguageText, documents, items
 from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
 from onehall.contracts.actors import CHANNELS
 
 
-class NamedItem(LazyModel):
-    item: str
-    item_name: LanguageText
+@describes(items.NamedItem)
+class NamedItem(LazyModel): ...
 
 
 class Fee(LazyModel):

@@ -17,6 +17,8 @@ from typing import Annotated, Any, NotRequired, Union, get_args, get_origin, get
 
 from pydantic import BaseModel, Field, create_model
 
+from chassis.domain.responses.open_data import OPEN_TYPES
+
 _MODELS: dict[type, type[BaseModel]] = {}
 
 
@@ -27,7 +29,8 @@ def describes[Model: BaseModel](
 
     A field's docstring becomes its description, and `Annotated[str, datetime]` is described as a `datetime`. A field
     that a response may lack may also be null. So may those in `optional`, whose published type must stay that way. The
-    fields in `without` are not published. The model's own body has only what the gateway adds or describes differently.
+    fields in `without` are not published. The model's own body has only what the gateway adds or describes differently,
+    and what it inherits from another model stays as it is there.
     """
 
     def add_fields(declared: type[Model]) -> type[Model]:
@@ -39,7 +42,7 @@ def describes[Model: BaseModel](
         own = {name: declared.model_fields[name] for name in inspect.get_annotations(declared)}
         members: dict[str, Any] = {}
         for name, hint in (types | own).items():
-            if name in without:
+            if name in without or (name in declared.model_fields and name not in own):
                 continue
             description = Field(description=descriptions[name]) if name in descriptions else Field()
             if name in own:
@@ -62,6 +65,9 @@ def describes[Model: BaseModel](
 
 
 def _to_api_type(hint: Any) -> Any:
+    if hint in OPEN_TYPES:
+        # an alias would get a name of its own in OpenAPI
+        return hint.__value__
     origin = get_origin(hint)
     arguments = get_args(hint)
     if origin in (NotRequired, Annotated):

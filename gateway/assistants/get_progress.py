@@ -23,4 +23,5 @@ async def get_progress(call: ToolCall, given: ProgressArguments) -> ToldProgress
         raise ToolError(f"{wait} {call.link('/progress')}") from None
     # the applicant signs in to do a task
     path = f"/cases/{progress['number']}" if progress["tasks"] else "/progress"
-    return ToldProgress(**progress, summary=status_text.for_anybody(progress, translate), url=call.link(path))
+    summary = status_text.for_anybody(progress, translate)
+    return ToldProgress.model_validate({**progress, "summary": summary, "url": call.link(path)})

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from starlette.requests import Request
@@ -24,7 +24,7 @@ INLINE_TYPES: Final = ("image/", "video/")
 """The prefixes of the media types that a browser may show on the page. It saves files of other types."""
 
 
-async def show(store: FileStore, file: dict[str, Any], request: Request, headers: dict[str, str]) -> Response:
+async def show(store: FileStore, file: Mapping[str, Any], request: Request, headers: dict[str, str]) -> Response:
     """Respond with a file that the browser shows, or with 304 if the browser already has it. `headers` are added to the
     response."""
     length = file["length"]
@@ -51,13 +51,13 @@ async def show(store: FileStore, file: dict[str, Any], request: Request, headers
 
 
 async def stream(
-    store: FileStore, file: dict[str, Any], start: int, stop: int, status: int, headers: dict[str, str]
+    store: FileStore, file: Mapping[str, Any], start: int, stop: int, status: int, headers: dict[str, str]
 ) -> Response:
     chunks = store.chunks(file["id"], [(name, length) for name, length in file["parts"]], start, stop)
     return await _respond(chunks, status, headers)
 
 
-async def show_photo(store: FileStore, file: dict[str, Any], headers: dict[str, str]) -> Response:
+async def show_photo(store: FileStore, file: Mapping[str, Any], headers: dict[str, str]) -> Response:
     """Respond with an uploaded JPEG or PNG without its metadata, such as the GPS position. Raise `FileRefused`."""
     chunks = store.chunks(file["id"], [(name, length) for name, length in file["parts"]])
     return await _respond(filter_metadata(chunks), 200, headers_of_picture(file["media_type"]) | headers)
@@ -100,14 +100,14 @@ def _range(request: Request, tag: str) -> Range | None:
     return requested if request.headers.get("if-range", tag) == tag else None
 
 
-def _name_of(file: dict[str, Any]) -> str:
+def _name_of(file: Mapping[str, Any]) -> str:
     """Return the name under which a browser saves the file. If the name has no extension that fits the file's type, add
     one: otherwise no system knows which program opens the file."""
     name, extensions = str(file["name"]) or "file", _EXTENSIONS_BY_TYPE.get(file["media_type"], ())
     return name if not extensions or name.lower().endswith(extensions) else f"{name}{extensions[0]}"
 
 
-def headers_of(file: dict[str, Any]) -> dict[str, str]:
+def headers_of(file: Mapping[str, Any]) -> dict[str, str]:
     return headers_of_picture(file["media_type"]) | {
         "Content-Disposition": attachment(_name_of(file)),
         "Content-Length": str(file["length"]),

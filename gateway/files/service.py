@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
-from collections.abc import AsyncIterator, Collection
+from collections.abc import AsyncIterator, Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Final
@@ -12,6 +12,7 @@ from typing import Any, Final
 from fastapi import Request
 from starlette.responses import Response
 
+from chassis.domain.responses.documents import StoredAttachment
 from chassis.formats.errors import FileRefused
 from gateway.files.download import headers_of, stream
 from gateway.files.multipart import FileForm
@@ -103,7 +104,7 @@ class Files:
         return await self._take(form.pieces(), record, max_bytes, actor)
 
     async def _take_for_official(
-        self, form: FileForm, record: dict[str, Any], max_bytes: int, actor: Actor
+        self, form: FileForm, record: StoredAttachment, max_bytes: int, actor: Actor
     ) -> dict[str, Any]:
         """Receive a file that a department's own system hands in. The form names the official."""
         received = await self._receive(form.pieces(), record, max_bytes, actor)
@@ -119,7 +120,7 @@ class Files:
             raise
 
     async def hand_in_again(
-        self, file: dict[str, Any], target: dict[str, str], actor: Actor, idempotency_key: str | None = None
+        self, file: StoredAttachment, target: dict[str, str], actor: Actor, idempotency_key: str | None = None
     ) -> None:
         """Copy a file that the person handed in for another case, and check it like a new one. `file` is the record of
         the original, as `cases` returns it to the gateway."""
@@ -134,15 +135,15 @@ class Files:
         await self._take(pieces, record, max_upload_bytes(record), actor)
 
     async def _take(
-        self, pieces: AsyncIterator[bytes], record: dict[str, Any], max_bytes: int, actor: Actor
+        self, pieces: AsyncIterator[bytes], record: StoredAttachment, max_bytes: int, actor: Actor
     ) -> dict[str, Any]:
         received = await self._receive(pieces, record, max_bytes, actor)
         arguments = (record["id"], 0, received.part, received.length, True, received.outcome)
-        saved: dict[str, Any] = await self._rpc.by(actor).call(cases.receive_part, *arguments)
+        saved = await self._rpc.by(actor).call(cases.receive_part, *arguments)
         return public(saved)
 
     async def _receive(
-        self, pieces: AsyncIterator[bytes], record: dict[str, Any], max_bytes: int, actor: Actor
+        self, pieces: AsyncIterator[bytes], record: StoredAttachment, max_bytes: int, actor: Actor
     ) -> Received:
         try:
             return await self.take_bytes(pieces, record, max_bytes)
@@ -158,12 +159,12 @@ class Files:
         with suppress(ServiceError):
             await asyncio.shield(self._rpc.by(actor).call(cases.delete_attachment, file))
 
-    async def take_bytes(self, pieces: AsyncIterator[bytes], file: dict[str, Any], max_bytes: int) -> Received:
+    async def take_bytes(self, pieces: AsyncIterator[bytes], file: Mapping[str, Any], max_bytes: int) -> Received:
         """Store the bytes of a new file, and check them. Raise `FileRefused`."""
         part = part_name(0)
         is_public = file.get("is_public", False)
         length = await receive(pieces, self.store, file["id"], part, max_bytes, is_resumable=False, is_public=is_public)
-        outcome = await self.checker.check(file | {"parts": [[part, length]] if length else []})
+        outcome = await self.checker.check({**file, "parts": [[part, length]] if length else []})
         if outcome is not None and "fault" in outcome:
             raise FileRefused(outcome["fault"])
         if outcome is not None and "part" in outcome:
@@ -178,28 +179,28 @@ class Files:
         response.headers["Cache-Control"] = "no-store"
         # offices issue their documents in Chinese
         await self._rpc.by(actor).call(
-            cases.note_result_download, number, "zh-Hans", found["file"]["sha256"], found["result"]
+            cases.note_result_download, number, "zh-Hans", found["file"]["sha256"] or "", found["result"]
         )
         return response
 
-    async def download(self, file: dict[str, Any]) -> Response:
+    async def download(self, file: Mapping[str, Any]) -> Response:
         """Respond with a file that the browser saves and does not show, since a stranger's file must never run as a
         page of ours."""
         return await stream(self.store, file, 0, file["length"], 200, headers_of(file))
 
 
-def public(file: dict[str, Any]) -> dict[str, Any]:
+def public(file: StoredAttachment) -> dict[str, Any]:
     """Return the record of a file for people and API clients, without the members that only the gateway needs."""
     return {name: value for name, value in file.items() if name not in _INTERNAL}
 
 
-def max_upload_bytes(file: dict[str, Any]) -> int:
+def max_upload_bytes(file: Mapping[str, Any]) -> int:
     """Return how many bytes people may send for a document. For pictures, this is more than the document accepts, since
     they are made smaller."""
     return most_sent(file["types"], file["extension"], file["most_bytes"])
 
 
-def refusal(error: FileRefused, file: dict[str, Any] | None = None) -> InvalidInput:
+def refusal(error: FileRefused, file: Mapping[str, Any] | None = None) -> InvalidInput:
     """Return the error for a refused file. With its record, the error for a file that is too large names its document's
     limit. Pictures have other limits, which the general text names."""
     is_picture = file is not None and takes_pictures(file["types"]) and file["extension"] in ENDINGS_OF_PICTURES

@@ -9,11 +9,12 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import suppress
 from functools import partial
 from typing import Any
 
+from chassis.domain.responses.documents import StoredAttachment
 from chassis.formats import sandbox_runner, type_detection
 from chassis.formats.errors import FileRefused
 from chassis.formats.images.conversion import convert_to_fit
@@ -50,7 +51,7 @@ class Checker:
         self._tasks: set[asyncio.Task[bool]] = set()
         self._unreadable: set[str] = set()
 
-    async def check(self, file: dict[str, Any]) -> dict[str, Any] | None:
+    async def check(self, file: Mapping[str, Any]) -> dict[str, Any] | None:
         """Check and scan a file. Return the outcome for `cases`, or `None` if the file could not be checked.
 
         `file` needs the members `id`, `parts`, `extension`, `types` and `most_bytes`. With `is_printed`, it is a photo
@@ -86,7 +87,7 @@ class Checker:
             report_loss(error)
         self._unreadable.add(file_id)
 
-    async def _inspect_and_scan(self, file: dict[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
+    async def _inspect_and_scan(self, file: Mapping[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
         """Inspect and scan a file, and return its type and checksum. Return `None` for a picture that must first be
         converted. It is not scanned here, because the converted picture is."""
         found = await in_thread(self._inspect, file, extension, parts)
@@ -97,7 +98,7 @@ class Checker:
             raise FileRefused("virus")
         return found
 
-    def _inspect(self, file: dict[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
+    def _inspect(self, file: Mapping[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
         with self._store.open(file["id"], parts) as reader:
             max_bytes = file.get("most_bytes", MAX_BYTES)
             types = list_types(file)
@@ -123,7 +124,7 @@ class Checker:
             if error.reason in placeholder_detection.REASONS:
                 raise
 
-    async def _finish_picture(self, file: dict[str, Any], parts: Parts) -> dict[str, Any] | None:
+    async def _finish_picture(self, file: Mapping[str, Any], parts: Parts) -> dict[str, Any] | None:
         """Return the outcome for a copy of a JPEG or PNG without its metadata, or `None` if the picture stays."""
         open_file = partial(self._store.open, file["id"], parts)
         if file.get("is_printed"):
@@ -134,13 +135,13 @@ class Checker:
         stripped = await sandbox_runner.call(strip_metadata, open_file)
         return None if stripped is None else await self._store_new_picture(file, stripped)
 
-    async def _convert(self, file: dict[str, Any], parts: Parts) -> dict[str, Any]:
+    async def _convert(self, file: Mapping[str, Any], parts: Parts) -> dict[str, Any]:
         """Convert a picture to a format and size that its document accepts."""
         limits = (file["types"], file.get("most_bytes", MAX_BYTES))
         converted = await sandbox_runner.call(convert_to_fit, partial(self._store.open, file["id"], parts), *limits)
         return await self._store_new_picture(file, converted or b"")
 
-    async def _store_new_picture(self, file: dict[str, Any], content: bytes) -> dict[str, Any]:
+    async def _store_new_picture(self, file: Mapping[str, Any], content: bytes) -> dict[str, Any]:
         """Store, inspect and scan what the sandbox has made. Return its type, checksum, part and length."""
         file_id, part = file["id"], part_name(0)
         try:
@@ -157,7 +158,7 @@ class Checker:
         while chunk := await in_thread(next, chunks, b""):
             yield chunk
 
-    def check_soon(self, file: dict[str, Any]) -> None:
+    def check_soon(self, file: StoredAttachment) -> None:
         """Start to check a file in the background. The request that has sent its last bytes then gets its response
         without waiting for the check."""
         task = asyncio.create_task(self._check_and_report(file))
@@ -206,7 +207,7 @@ class Checker:
         if removed:
             await self._rpc.by(SYSTEM).call(forget, removed)
 
-    async def _check_and_report(self, file: dict[str, Any]) -> bool:
+    async def _check_and_report(self, file: StoredAttachment) -> bool:
         """Return whether the file could be checked."""
         outcome = await self.check(file)
         if outcome is None:

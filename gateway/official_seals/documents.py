@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.domain.responses.notices import NoticeToSeal, format_notice_number
+from chassis.domain.responses.printed_results import SealTask
 from gateway.i18n import CATALOGUES
 from gateway.official_seals.seal_position import position_of
 from gateway.official_seals.service import PDF, Document, Refused, Sealed
@@ -23,12 +25,13 @@ _NO_CERTIFICATE: Final[dict[str, Any]] = {"paper": None, "holder": None, "fields
 """A library of certificates gets neither the values nor the holder of a proof or a notice as data."""
 
 
-def of(task: dict[str, Any], pdf: bytes) -> Document:
-    """Return the document for the seal service. `task` is one of `cases.take_due_seals`."""
+def of(task: SealTask, pdf: bytes) -> Document:
+    """Return the document for the seal service."""
+    printed: Mapping[str, Any]
     if "notice" in task:
         printed = _describe_notice(task["notice"]) | _NO_CERTIFICATE
     elif "proof" in task:
-        printed = task["proof"] | _NO_CERTIFICATE
+        printed = {**task["proof"], **_NO_CERTIFICATE}
     else:
         printed = task["printed"]
     position = position_of(pdf, date_line(printed, CATALOGUES[SEALED_LANGUAGE]))
@@ -51,7 +54,7 @@ def _describe_notice(request: NoticeToSeal) -> dict[str, Any]:
     }
 
 
-def _data(printed: dict[str, Any]) -> dict[str, Any]:
+def _data(printed: Mapping[str, Any]) -> dict[str, Any]:
     """Return the contents of the document as data, for seal services that keep a library of certificates."""
     translate, issuer = CATALOGUES[SEALED_LANGUAGE], printed["issuer"]
     # a library would show an answer by its own rules

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.responses.printed_results import SealTask
 from gateway import city
 from gateway.files.store import FileStore, in_thread
 from gateway.i18n import CATALOGUES
@@ -14,7 +13,7 @@ from gateway.printing.proofs.download import render_for_seal
 from gateway.rpc.client import Rpc
 
 
-async def load_or_make(rpc: Rpc, store: FileStore, task: dict[str, Any], base_url: str) -> bytes:
+async def load_or_make(rpc: Rpc, store: FileStore, task: SealTask, base_url: str) -> bytes:
     """Return the document that the service is asked to seal. It is made at the first attempt."""
     stored = await in_thread(store.read, task["id"], documents.UNSEALED_PART)
     if stored is not None:

@@ -13,6 +13,7 @@ import logging
 import time
 from typing import Any, Final
 
+from chassis.domain.responses.printed_results import SealTask
 from chassis.observability import counters, dependency_health, tracing
 from chassis.util import failpoints
 from chassis.util.poll_intervals import scaled
@@ -89,7 +90,7 @@ class Sealer:
         if self._tasks:
             await asyncio.wait(self._tasks)
 
-    async def _work(self, task: dict[str, Any]) -> None:
+    async def _work(self, task: SealTask) -> None:
         """Do one task of `cases.take_due_seals`. If `cases` or the file store is down, the task comes again after some
         minutes."""
         try:
@@ -116,7 +117,7 @@ class Sealer:
             log.error("a seal could not be handled, because of an error in a program: %s", type(error).__name__)  # noqa: TRY400
             await self._postpone(task, UNEXPECTED)
 
-    async def _seal(self, task: dict[str, Any]) -> None:
+    async def _seal(self, task: SealTask) -> None:
         # imported here, because the libraries that make and read PDFs are not needed until a seal is due
         from gateway.official_seals import documents, unsealed_pdf
 
@@ -130,7 +131,7 @@ class Sealer:
         documents.require_same(document, sealed)
         await self._store_sealed(task["id"], sealed, sealed.file)
 
-    async def _withdraw(self, task: dict[str, Any]) -> None:
+    async def _withdraw(self, task: SealTask) -> None:
         with dependency_health.timed(dependency_health.SEALS, NoAnswer):
             await self._request(self._service.withdraw(task["identifier"] or task["id"], task["withdrawn_for"]))
         if not task.get("keeps_file"):
@@ -168,5 +169,5 @@ class Sealer:
         else:
             await in_thread(self._store.keep_only, seal_id, part_with(stored_digest))
 
-    async def _postpone(self, task: dict[str, Any], reason: str | None, identifier: str | None = None) -> None:
+    async def _postpone(self, task: SealTask, reason: str | None, identifier: str | None = None) -> None:
         await self._rpc.by(SYSTEM).call(cases.put_off_seal, task["id"], identifier, reason)

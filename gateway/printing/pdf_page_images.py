@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import io
 import json
+from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.formats import sandbox_runner
@@ -34,7 +35,7 @@ async def sheets(document: bytes) -> list[bytes]:
     return [each for each in drawings if each is not None]
 
 
-async def page_numbers(store: FileStore, file: dict[str, Any]) -> list[int]:
+async def page_numbers(store: FileStore, file: Mapping[str, Any]) -> list[int]:
     """Return the number of the page that each picture of a PDF shows. A very long page has several pictures.
 
     `file` is the record of the PDF, as `cases.get_attachment` returns it. Raise `FileRefused`.
@@ -43,7 +44,7 @@ async def page_numbers(store: FileStore, file: dict[str, Any]) -> list[int]:
     return pages
 
 
-async def page_image(store: FileStore, file: dict[str, Any], number: int, width: int) -> bytes:
+async def page_image(store: FileStore, file: Mapping[str, Any], number: int, width: int) -> bytes:
     """Return a picture of a PDF as a JPEG that is `width` pixels wide, or wider if the page is very large. The first
     picture is number 1.
 
@@ -56,7 +57,9 @@ async def page_image(store: FileStore, file: dict[str, Any], number: int, width:
     return image
 
 
-async def _call(task: sandbox_runner.Task, store: FileStore, file: dict[str, Any], *arguments: object) -> bytes | None:
+async def _call(
+    task: sandbox_runner.Task, store: FileStore, file: Mapping[str, Any], *arguments: object
+) -> bytes | None:
     stored = [(name, length) for name, length in file["parts"]]
     with translate_store_errors():
         return await sandbox_runner.call(task, lambda: store.open(file["id"], stored), *arguments)

@@ -90,7 +90,9 @@ class AnswerTable:
             number = decimals.number_of(str(field["value"]))
             if number is not None and len(number.normalize().as_tuple().digits) <= _EXACT_DIGITS:
                 return workbooks.Quantity(number)
-        return answer_in_words(field | {"unit": None}, self._translate)
+        return answer_in_words(
+            {"value": field["value"], "format": field["format"], "labels": field["labels"]}, self._translate
+        )
 
 
 def _find_kind(field: Field) -> str:

@@ -84,5 +84,5 @@ PRESENTATIONS: Final[Mapping[str, Presentation]] = {
 """In the order in which the editor offers them."""
 
 
-def get_presentation(kind: str) -> Presentation:
-    return PRESENTATIONS.get(kind) or Presentation()
+def get_presentation(kind: str | None) -> Presentation:
+    return PRESENTATIONS.get(kind or "") or Presentation()

@@ -12,7 +12,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Literal
 
-from chassis.domain.responses.objections import Disputable, ObjectionView
+from chassis.domain.responses.evidence import Disputable
+from chassis.domain.responses.objections import ObjectionView
 from gateway import city
 from gateway.i18n import Catalogue
 from gateway.rpc.catalogue_cache import Items

@@ -6,10 +6,9 @@ decides what of all this the form may show to whom.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Any
 
-from chassis.domain.responses.drafts import DraftFile, SavedDraft
+from chassis.domain.responses.drafts import DraftFile, KnownAnswers, SavedDraft
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases
@@ -18,20 +17,11 @@ from gateway.web.page import Page
 from onehall.contracts.actors import Actor
 
 
-@dataclass(frozen=True, slots=True)
-class KnownAnswers:
-    """What the platform knows about a person, as answers in a form. `answers` has them by the names of the form's
-    fields. `sources` says for each field where its answer came from: `account`, `register`, `certificate` or `case`."""
-
-    answers: dict[str, Any]
-    sources: dict[str, str]
-
-
 async def known_answers(rpc: Rpc, actor: Actor, item: str) -> KnownAnswers:
     """Return what the platform knows about the person for whom `actor` makes the call, as answers for the form of an
     item."""
     account = await account_of(rpc, actor)
-    return KnownAnswers(**await rpc.by(actor).call(cases.get_known_answers, item, account))
+    return await rpc.by(actor).call(cases.get_known_answers, item, account)
 
 
 async def begin_prefilled(

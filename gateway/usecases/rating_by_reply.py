@@ -12,6 +12,7 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any, Final, NamedTuple
 
+from chassis.domain.responses.encounters import CaseEncounters
 from chassis.util import request_context
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases, identity, notify, rating
@@ -93,7 +94,7 @@ async def _pass_to_department(rpc: Rpc, subject: str, reply: Reply) -> None:
         await rpc.by(_PLATFORM).call(rating.write_reply, shown, subject, words, key)
 
 
-async def _load_invited_case(rpc: Rpc, subject: str, reply: Reply) -> dict[str, Any]:
+async def _load_invited_case(rpc: Rpc, subject: str, reply: Reply) -> CaseEncounters:
     """Return the case of the person's last invitation, with its encounters. Raise `NotFound` if there is none."""
     number = await rpc.by(_PLATFORM).call(notify.find_invitation, subject, reply.provider, reply.timestamp)
     if number is None:
@@ -101,10 +102,11 @@ async def _load_invited_case(rpc: Rpc, subject: str, reply: Reply) -> dict[str, 
     # rate limit by person, because all replies come from the provider's IP address
     request_context.client_ip.set(f"reply {subject}"[:100])
     statuses = await rpc.by(_PLATFORM).call(cases.list_standing, [number])
-    standing = statuses.get(number, {})
+    standing = statuses.get(number)
+    if standing is None:
+        raise NotFound("invitation")
     if standing.get("is_external"):
-        external: dict[str, Any] = await rpc.by(_PLATFORM).call(cases.get_invited_encounters, number, subject)
-        return external
+        return await rpc.by(_PLATFORM).call(cases.get_invited_encounters, number, subject)
     code = standing.get("progress_code")
     if code is None:
         # the case was reopened, or its applicant no longer allows access without signing in

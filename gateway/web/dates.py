@@ -7,6 +7,7 @@ from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from chassis.domain.responses.cases import CaseView, DueView
+from chassis.domain.responses.progress import ProgressView
 from chassis.domain.working_days import WORKING, day_of
 from chassis.util import clock
 from gateway.i18n import Catalogue
@@ -36,7 +37,7 @@ def days_in_words(days: int, unit: str, translate: Catalogue) -> str:
     return translate(f"days.{unit}-one") if days == 1 else translate(f"days.{unit}", days=days)
 
 
-def days_left_in_words(case: CaseView, day_unit: str | None, translate: Catalogue) -> str:
+def days_left_in_words(case: CaseView | ProgressView, day_unit: str | None, translate: Catalogue) -> str:
     """Return what is left of a paused time limit. `day_unit` is that of the case's item, if it states one."""
     # the limit for the acceptance is always in working days
     unit = WORKING if case["status"] == "submitted" else day_unit

@@ -695,13 +695,13 @@ class Repeat(TypedDict):
     is open, or was approved and its result is valid. An approved payment counts whatever became of its case."""
 
     number: str
-    answers: list[str]
-    """the fields or cells of this case's form that have the same answers there"""
     department: str
     """the department that handles the other case. It can tell you more"""
     region: str
     may_open: bool
     """whether you may see the other case. If not, the members below are null"""
+    answers: list[str]
+    """the fields or cells of this case's form that have the same answers there"""
     item_name: LanguageText | None
     status: (
         Literal[
@@ -1447,6 +1447,17 @@ class ResultDetails(TypedDict):
     """the department that decided"""
     department_name: LanguageText
     """the name of the authority in whose name it was issued"""
+    has_validity: NotRequired[bool]
+    """whether it states how long it is valid. A decision, a statement of a payment and an entry in a register do
+    so only with a first or a last day"""
+    is_period_statement: NotRequired[bool]
+    """only the applicant has stated its first or last day"""
+    status: Literal["valid", "expired", "superseded", "revoked"]
+    was_revoked: NotRequired[bool]
+    """it is `superseded`, and had been `revoked` since `ended_at`"""
+    ended_at: str | None
+    file_sha256: NotRequired[str | None]
+    """the SHA-256 of the file that the office has issued with it, if any"""
     issued_on: str
     valid_until: str | None
     """the last day on which it is valid; null if it does not expire"""
@@ -1459,17 +1470,6 @@ class ResultDetails(TypedDict):
     (Administrative Licensing Law, article 50)"""
     is_renewal_pending: NotRequired[bool]
     """an application to renew it is open"""
-    has_validity: NotRequired[bool]
-    """whether it states how long it is valid. A decision, a statement of a payment and an entry in a register do
-    so only with a first or a last day"""
-    is_period_statement: NotRequired[bool]
-    """only the applicant has stated its first or last day"""
-    status: Literal["valid", "expired", "superseded", "revoked"]
-    was_revoked: NotRequired[bool]
-    """it is `superseded`, and had been `revoked` since `ended_at`"""
-    ended_at: str | None
-    file_sha256: NotRequired[str | None]
-    """the SHA-256 of the file that the office has issued with it, if any"""
     fields: list[StatedField]
     """the values that the document states, in its order"""
     particulars: NotRequired[list[StatedField]]
@@ -1631,12 +1631,12 @@ class DocumentChoice(TypedDict):
 
 
 class Evidence(TypedDict):
-    id: str | None
     document: str
     paper: str
     source_kind: Literal["department", "organisation"]
     source: str
     source_name: LanguageText | None
+    id: str | None
     status: Literal["wanted", "asked", "provided", "used", "declined", "not-found", "needs-citizen", "overdue", "ended"]
     may: list[Literal["consent", "use", "decline", "withdraw", "correct"]]
     """what the applicant can do now"""
@@ -1729,12 +1729,12 @@ class EvidenceCheck(TypedDict):
 
 
 class CheckedEvidence(TypedDict):
-    id: str | None
     document: str
     paper: str
     source_kind: Literal["department", "organisation"]
     source: str
     source_name: LanguageText | None
+    id: str | None
     status: Literal["wanted", "asked", "provided", "used", "declined", "not-found", "needs-citizen", "overdue", "ended"]
     may: list[Literal["consent", "use", "decline", "withdraw", "correct"]]
     """what the applicant can do now"""
@@ -1753,10 +1753,6 @@ class CheckedEvidence(TypedDict):
     """true if the contents can no longer be read"""
     objection: NotRequired[Objection | None]
     """it stays if the document is declined or replaced"""
-    choices: NotRequired[list[DocumentChoice] | None]
-    """only for a linked document"""
-    is_from_register: NotRequired[bool | None]
-    """true if only a register was asked"""
     is_record: NotRequired[bool | None]
     """true for the applicant's own record in a register"""
     record: NotRequired[dict[str, Any] | None]
@@ -1766,6 +1762,10 @@ class CheckedEvidence(TypedDict):
     """true if the applicant picked it from a library's list. A person's is read like a record"""
     is_withheld: NotRequired[bool | None]
     """true if it was provided, but you may not read it"""
+    choices: NotRequired[list[DocumentChoice] | None]
+    """only for a linked document"""
+    is_from_register: NotRequired[bool | None]
+    """true if only a register was asked"""
     is_taken_back: bool
     """true if the certificate that it was taken from was revoked or replaced since then"""
     also_for: list[NamedItem]
@@ -1798,11 +1798,11 @@ class EvidenceRequest(TypedDict):
     keys: dict[str, str]
     """the keys by which you find the evidence, such as an ID number; empty if no answer is needed any more"""
     labels: dict[str, Any]
-    answer_key: NotRequired[dict[str, Any] | None]
-    """the public key (RFC 7517) for encrypting an answer that you send over the bus (`evidence.answered`)"""
     form: NotRequired[dict[str, Any] | None]
     """what your answer may contain: `properties` (JSON Schema 2020-12), and which of them are `required`. Null
     if neither an item nor the kind of evidence defines it"""
+    answer_key: NotRequired[dict[str, Any] | None]
+    """the public key (RFC 7517) for encrypting an answer that you send over the bus (`evidence.answered`)"""
 
 
 class EvidenceAnswer(TypedDict):

@@ -7,10 +7,10 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
+from chassis.domain.responses.drafts import FilingStart
 from chassis.domain.responses.launch_readiness import CatalogueReadiness
 from chassis.domain.responses.records import RecordTile
 from chassis.runtime.rpc import rpc
-from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import ServiceUnavailable
 from services.cases.catalogue import district_selection, home_page, launch_readiness, listing, withdrawal
 from services.cases.catalogue.blank_forms import with_blank_forms
@@ -28,14 +28,11 @@ from services.cases.documents.confirmations.record import describe_for_clients
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.evidence import fetchable_documents
 from services.cases.documents.evidence.linked_documents import list_linked, list_spared, list_spared_at_level_3
-from services.cases.documents.for_whom.question import find_for_page, narrow_to_offer
 from services.cases.documents.prefilling.queries import get_known_answers
 from services.cases.documents.records.tiles import add_tiles, search_tiles
 from services.cases.documents.requirements import joint as joint_documents
-from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.automatic.promise import is_usually_instant
-from services.cases.filing.drafts import quick_filing, record_offers, start_page
-from services.cases.filing.drafts.for_offer import add_offer
+from services.cases.filing.drafts import start_page
 from services.cases.item_editing.linking.queries import count_waiting
 from services.cases.item_editing.preview import ItemPreview, get_preview
 from services.cases.reports.failed_searches import buffer
@@ -177,20 +174,11 @@ class CatalogueEntrypoints(CasesBase):
     @rpc
     def get_start(
         self, item: str, account: dict[str, Any] | None, answers: dict[str, Any] | None = None, with_known: bool = False
-    ) -> dict[str, Any]:
-        """Return what the page before a form shows: the `item`, and the conditions that this person does not meet.
-
-        `drafts.start_page` describes the rest. `registers` are documents from which registries can fill in the whole
-        form, if the item offers that (`drafts.quick_filing`). `with_known` adds the `known` answers, as
-        `get_known_answers` returns them.
-        """
+    ) -> FilingStart:
+        """Return what the page before a form shows. `with_known` adds the `known` answers."""
         described = self.get_item(item)
         with self.transaction() as tx:
-            start: dict[str, Any] = {"item": described} | start_page.get_start(tx, item, account, answers or {})
-            if may_file(tx.actor, item):
-                start["item"] = add_offer(tx, licence_choices.offer(tx, described, tx.actor.subject, {}), account)
-            question = find_for_page(tx, self.catalogue.get(item), {})
-            start["for_whom"] = narrow_to_offer(question) if "list_offer" in start["item"] else question
-            start["registers"] = quick_filing.registry_documents_of(tx, self.catalogue.get(item))
-            start["record_offers"] = record_offers.list_first_offers(tx, self.catalogue.get(item))
-            return start | ({"known": get_known_answers(tx, item, account)} if with_known else {})
+            start = start_page.get_start(tx, described, account, answers or {})
+            if with_known:
+                start["known"] = get_known_answers(tx, item, account)
+            return start

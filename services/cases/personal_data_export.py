@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from sqlalchemy import JSON, Text, literal_column, select
 
-from chassis.domain.case_record import Grounds
+from chassis.domain.responses.grounds import Grounds
 from chassis.domain.responses.offers import OfferView
 from chassis.domain.responses.own_downloads import OwnDownloads
 from chassis.domain.responses.personal_data import OwnReminder

@@ -13,8 +13,9 @@ from typing import Any
 
 from jinja2 import Environment, StrictUndefined, Template
 
-from chassis.domain.remedies import ADVERSE_EVENTS, Remedy, describe_remedy
+from chassis.domain.remedies import ADVERSE_EVENTS, describe_remedy
 from chassis.domain.responses.bookings import BookingNotice
+from chassis.domain.responses.remedy import Remedy
 from chassis.domain.responses.result_paper import CollectionPlace
 from chassis.domain.working_days import day_of
 from chassis.util import clock, yaml_files

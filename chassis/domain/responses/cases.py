@@ -1,15 +1,15 @@
 """A case, the rows of its lists, and its history."""
 
 from datetime import date, datetime
-from typing import Annotated, Any, Literal, NotRequired, TypedDict
+from typing import Annotated, Any, Literal, NotRequired, ReadOnly, TypedDict
 
 from chassis.domain.responses import LanguageText
-from chassis.domain.responses.bookings import OwnBooking
-from chassis.domain.responses.external_cases import FirstExternalCases
+from chassis.domain.responses.earlier_cases import OtherCase
 from chassis.domain.responses.for_whom import ForWhomView
 from chassis.domain.responses.offices import CaseOffices, Office
+from chassis.domain.responses.open_data import Answers, EventDetails
 from chassis.domain.responses.result_paper import ResultPaper
-from chassis.domain.responses.tasks import CompanyTasks, Task
+from chassis.domain.responses.tasks import Task
 from onehall.contracts.actors import CHANNELS
 from onehall.contracts.identity_verification import FiledBy, Party
 
@@ -58,6 +58,19 @@ class DueView(TypedDict):
     """the new last day, if the extension came after the promised limit had passed, so that `on` has not moved"""
     answer_on: NotRequired[Annotated[str, date] | None]
     """where applicants read it: the last working day within the promised limit"""
+
+
+class UnusedConsent(TypedDict):
+    number: str
+    """the number of the case; in a joint case, that of the part, or of the first part if no part needs the document"""
+    document: str
+    reason: str
+    """`not-fetched`: the platform does not get this document for the item; `no-agreement`: its issuer may not be asked
+    now; `not-own`: the document is found by the applicant's confirmed ID number, and the form has another one;
+    `asked-too-often`; `answers-changed`: it was looked up for the draft with other answers; `later-part`: only a part
+    of the joint case that has not begun needs it"""
+    detail: NotRequired[LanguageText]
+    """the reason in words, and what the applicant can do"""
 
 
 class CaseView(TypedDict):
@@ -127,7 +140,7 @@ class CaseView(TypedDict):
     named: NotRequired[str | None]
     """whom or what the application is about, such as the name of the child: parents apply for each of their children.
     Lists of staff and their API clients name nobody"""
-    unused_consents: NotRequired[list[dict[str, Any]]]
+    unused_consents: NotRequired[list[UnusedConsent]]
     """in the response to a filing: consents that cannot be used. The case is filed all the same"""
     progress_code: NotRequired[str]
     """for the applicant: with this code, anybody can see the progress without signing in"""
@@ -139,17 +152,53 @@ class CaseView(TypedDict):
     progress_link: NotRequired[str | None]
 
 
+class RepeatView(OtherCase):
+    """Another case with the same answers."""
+
+    answers: list[str]
+    """the fields or cells of this case's form that have the same answers there"""
+    item_name: LanguageText | None
+    status: Annotated[str, CaseStatus] | None
+    decision: Annotated[str, Decision] | None
+    outcome: Annotated[str, Outcome] | None
+    was_approved: bool | None
+    """whether it was ever approved, also before a reopening"""
+    submitted_at: Annotated[str, datetime] | None
+    valid_until: Annotated[str, date] | None
+
+
+class DoubtView(TypedDict):
+    field: str
+    rule: str
+    """what is odd"""
+    other: str
+    """the field that the answer does not fit, or an empty text"""
+    value: str
+    """what the other field tells, such as the date of birth in an ID number, or empty"""
+
+
+class CaseReference(TypedDict):
+    owner: str
+    """the department, or the partner"""
+    reference: str
+
+
+class CaseReferences(TypedDict):
+    items: list[CaseReference]
+    next: str | None
+
+
 class CaseDetail(CaseView):
     """A case with its form: the response of `get_case`."""
 
-    form: dict[str, Any]
+    form: Answers
     result_paper: NotRequired[ResultPaper]
     """in the response to `GET /cases/{number}`, if an approval has a paper: where that is"""
     withheld: NotRequired[list[str]]
     """after a sign-in with WeChat: the answers that are left out of `form`. A correction keeps them"""
     for_whom: NotRequired[ForWhomView]
     """in the response to `GET /cases/{number}`, if the applicant has said it"""
-    repeats: NotRequired[list[dict[str, Any]]]
+    repeats: NotRequired[list[RepeatView]]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases with the same
     answers, by whomever. Look at them before you decide"""
     parties: NotRequired[list[Party]]
@@ -157,10 +206,10 @@ class CaseDetail(CaseView):
     filed for them, and a company that the form states"""
     filed_by: NotRequired[FiledBy]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`"""
-    doubts: NotRequired[list[dict[str, str]]]
+    doubts: NotRequired[list[DoubtView]]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: answers that cannot be
     true. Look at them before you decide"""
-    references: NotRequired[list[dict[str, str]]]
+    references: NotRequired[list[CaseReference]]
     """in the response to `GET /cases/{number}`: the numbers that others have for the case"""
 
 
@@ -174,43 +223,47 @@ class FindingDetails(TypedDict):
     officer_name: str | None
 
 
-class WaitingProposal(TypedDict):
-    """A proposal that the reader may pass or sign now."""
+class JointName(TypedDict):
+    number: str
+    item_name: LanguageText
+    # beside the applicant's finished cases
+    outcome: NotRequired[str | None]
+    not_begun: NotRequired[list[LanguageText]]
+    """The names of the parts that have not begun."""
 
-    action: Literal["approve", "refuse"]
-    waits_for: Literal["reviewer", "signer"]
-    proposed_by: str | None
-    """the officer's name, if it is known"""
+
+class StillMissing(TypedDict):
+    document: str | None
+    """the code of a document of the item: upload a file for it"""
+    field: str | None
+    """a field or cell of the form: send the whole form again"""
+    name: LanguageText | None
+    """the name of the document or field"""
+    text: str | None
+    """what staff have written about it"""
+
+
+class ValidResult(TypedDict):
+    form: str
+    valid_until: str | None
 
 
 class CaseRow(CaseView):
     """A row of a list of cases. Each list adds some of these fields."""
 
-    joint_case: NotRequired[dict[str, Any] | None]
+    joint_case: NotRequired[JointName | None]
     """the joint case with its name, in lists"""
     assigned_name: NotRequired[str | None]
     """the name of the colleague or the system, for staff of the same department, if it is known"""
     finding: NotRequired[Annotated[FindingDetails, dict[str, Any]]]
     """for staff, in the list of a monthly finding: `step_name`, `days`, `day_unit`, `officer` (as `assigned`) and
     `officer_name`"""
-    missing: NotRequired[list[dict[str, Any]]]
+    missing: NotRequired[list[StillMissing]]
     """for partners, in lists: what must still be handed in"""
     # the applicant's finished cases
-    result: NotRequired[dict[str, Any] | None]
-    # the worklists of the department's own cases
-    applicant_label: NotRequired[str | None]
-    # the worklist of open cases, and the applicant's cases under way
+    result: NotRequired[ValidResult | None]
+    # the applicant's cases under way
     lacking: NotRequired[int]
-    # the worklist of open cases
-    working_days_left: NotRequired[int | None]
-    needs_call: NotRequired[bool]
-    has_new_correction: NotRequired[bool]
-    licence_ends_on: NotRequired[str]
-    referral_reasons: NotRequired[list[str]]
-    helping_office: NotRequired[Office | None]
-    is_proposed: NotRequired[bool]
-    has_returned_proposal: NotRequired[bool]
-    proposal: NotRequired[WaitingProposal]
 
 
 class CaseList(TypedDict):
@@ -242,52 +295,16 @@ class FoundCases(CasesOfPerson):
     """the numbers of those cases that are somebody else's, and only name the person"""
 
 
-class Overview(TypedDict):
-    """The response of `get_overview`."""
+class PartEntry(TypedDict):
+    """An entry of a history. `actor` is a role. One from before a part of a joint case began has no `sequence`."""
 
-    waiting: list[dict[str, Any]]
-    under_way: FirstCases
-    offers: list[dict[str, Any]]
-    external: NotRequired[FirstExternalCases]
-    """The reported cases whose site waits for the person."""
-    has_offer_lists: NotRequired[bool]
-    """Whether any department has a running list. It says nothing about the reader."""
-    bookings: NotRequired[list[OwnBooking]]
-    companies: NotRequired[CompanyTasks]
-    family: NotRequired[list[dict[str, Any]]]
-
-
-class HeldCertificate(TypedDict):
-    case: str
-    number: str
-    name: dict[str, str]
-    valid_until: str | None
-
-
-class CasesByState(TypedDict):
-    """The response of `list_by_state`."""
-
-    waiting: list[dict[str, Any]]
-    under_way: FirstCases
-    done: FirstCases
-    external: NotRequired[FirstExternalCases]
-    has_more_ready: NotRequired[bool]
-    companies: NotRequired[CompanyTasks]
-    certificates: NotRequired[list[HeldCertificate]]
-    family: NotRequired[list[dict[str, Any]]]
-
-
-class HistoryEntry(TypedDict):
-    """An entry of a case's history. `actor` is a role, and the keys of `details` depend on the `event`."""
-
-    sequence: int
-    """if you act for the applicant, numbers are missing: entries about ratings are personal"""
+    sequence: ReadOnly[int | None]
     at: Annotated[str, datetime]
     event: str
     channel: str
     actor: str
     note: str | None
-    details: NotRequired[dict[str, Any]]
+    details: NotRequired[EventDetails]
     hall: NotRequired[str]
     """the hall at whose counter it was"""
     actor_name: NotRequired[str]
@@ -302,6 +319,13 @@ class HistoryEntry(TypedDict):
     """the office of the officer, if that is certain. After a handover, it is the office that has got the case"""
     giver: NotRequired[Office]
     """the office that has handed the case over"""
+
+
+class HistoryEntry(PartEntry):
+    """An entry of a case's history."""
+
+    sequence: int
+    """if you act for the applicant, numbers are missing: entries about ratings are personal"""
 
 
 class History(TypedDict):

@@ -1,11 +1,12 @@
 """The documents of a draft or a case, and their files."""
 
 from datetime import datetime
-from typing import Annotated, Any, Final, Literal, NotRequired, TypedDict
+from typing import Annotated, NotRequired, TypedDict
 from uuid import UUID
 
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses.confirmations import OnlineFormView
+from chassis.domain.responses.evidence import OfferView
 
 
 class AttachmentView(TypedDict):
@@ -36,6 +37,25 @@ class AttachmentView(TypedDict):
     expires_at: Annotated[str, datetime] | None
 
 
+class StoredAttachment(AttachmentView):
+    """A file as only the gateway gets it, which checks and serves it: with its objects, and its document's limits."""
+
+    parts: list[tuple[str, int]]
+    """The name and the length of each object in the store."""
+    extension: str
+    types: list[str]
+    legacy_types: list[str]
+    takes_text: bool
+    most_bytes: int
+    is_printed: bool
+    """Whether it is the photo that a certificate shows."""
+    strips_metadata: bool
+    is_there: NotRequired[bool]
+    """From `begin_attachment`: the file has already arrived with the same idempotency key."""
+    metadata: NotRequired[str | None]
+    """From `get_upload`, on request: what the client has said about the upload."""
+
+
 class DocumentView(TypedDict):
     """A document that an item asks for, with its files. `most` is their maximum number, without rejected ones."""
 
@@ -52,52 +72,17 @@ class DocumentView(TypedDict):
     files: list[AttachmentView]
 
 
-Way = Literal["certificate", "register", "request"]
-BY_UPLOAD: Final = "upload"
-"""The choice to hand a document in oneself."""
-
-
-class RecordTerms(TypedDict):
-    """What of the person's own record is stored with the case. Show it before you ask for consent."""
-
-    fields: list[LanguageText]
-    rows: LanguageText | None
-    """the title of its rows, if those are stored"""
-    months: int
-    """how many months of rows; 0 if they have no period"""
-    fills: list[str]
-    """the questions that it prefills if they are empty. Repeat the choice once the record has arrived"""
-
-
-class ChoiceView(TypedDict):
-    id: str
-    way: Way
-    is_best: bool
-    """false for all choices if the applicant has to pick one of their documents"""
-    paper: str
-    paper_name: LanguageText
-    source: str
-    source_name: LanguageText | None
-    fields: dict[str, Any]
-    """what a held certificate, or an entry of a list, states"""
-    labels: dict[str, Any]
-    record: NotRequired[RecordTerms]
-    gives_list: NotRequired[bool]
-    """true if the library responds with all of the applicant's documents of this type. They then become the choices"""
-    is_listed: NotRequired[bool]
-    """true for an entry of such a list. Let the applicant pick one within ten minutes, even if it is the only one"""
-    valid_until: NotRequired[str | None]
-    """the last day of an entry, if it expires"""
-
-
-class OfferView(TypedDict):
+class DeclarationView(TypedDict):
     document: str
-    is_settled: bool
-    """true if it needs no upload any more"""
-    choices: list[ChoiceView]
-    """the best first"""
-    evidence: dict[str, Any] | None
-    """what has come of the last choice. Show it before you file"""
+    words: LanguageText
+    """what the applicant has declared"""
+    at: Annotated[str, datetime]
+    actor: str
+    channel: str
+    hall: str | None
+    is_demanded: bool
+    """whether staff have asked for the document itself since then"""
+    is_handed_in: bool
 
 
 class DocumentsView(TypedDict):
@@ -111,7 +96,7 @@ class DocumentsView(TypedDict):
     case"""
     may_follow: list[str]
     """documents that have not come, but may follow after a provisional acceptance. They are not in `missing`"""
-    declared: list[dict[str, Any]]
+    declared: list[DeclarationView]
     """documents that the applicant has declared instead of handing them in"""
     declarable: list[str]
     """documents that the applicant can still declare while the case is open"""

@@ -16,8 +16,10 @@ class OtherCase(TypedDict):
 
     number: str
     department: str
+    """the department that handles the other case. It can tell you more"""
     region: str
     may_open: bool
+    """whether you may see the other case. If not, the members below are null"""
 
 
 class EarlierCaseDetails(TypedDict):

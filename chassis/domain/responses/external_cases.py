@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Annotated, Any, Literal, NotRequired, TypedDict
+from typing import Annotated, Literal, NotRequired, TypedDict
+
+from chassis.domain.responses.encounters import CaseEncounters
 
 type ReportOutcome = Literal["created", "updated", "unchanged"]
 
@@ -84,7 +86,7 @@ class ExternalCaseFile(TypedDict):
     """What the page of an external case shows."""
 
     case: ExternalCaseView
-    rateable: dict[str, Any] | None
+    rateable: CaseEncounters | None
     """the response of `get_encounters`, if the reader may rate the case"""
 
 

@@ -1,17 +1,18 @@
 """What the gateway needs to print a form that is filled in online."""
 
-from typing import Any, NotRequired, TypedDict
+from typing import NotRequired, TypedDict
 
 from chassis.domain.responses.confirmations import ConfirmationView
 from chassis.domain.responses.for_whom import ForWhomView
+from chassis.domain.responses.open_data import Answers, FormLayout, ItemDescription
 
 
 class FormPrint(TypedDict):
-    item: dict[str, Any]
+    item: ItemDescription
     """the description of the version that was answered"""
     document: str
-    layout: dict[str, Any] | None
-    answers: dict[str, Any]
+    layout: FormLayout | None
+    answers: Answers
     check_code: str
     is_masked: bool
     number: str | None

@@ -1,7 +1,9 @@
 """What corrections have done to the answers of a case. Lists of strings have the keys of questions and cells."""
 
 from datetime import datetime
-from typing import Annotated, Any, Literal, NotRequired, TypedDict
+from typing import Annotated, Literal, NotRequired, TypedDict
+
+from chassis.domain.responses.open_data import Answers
 
 
 class AnswerChange(TypedDict):
@@ -15,12 +17,12 @@ class AnswerChange(TypedDict):
     """the changed fields and cells; null if that was not recorded"""
     unrequested: list[str] | None
     """those of them that staff had not named in their request"""
-    before: dict[str, Any] | None
+    before: Answers | None
     """the whole form; null if it was not recorded or its key is lost"""
-    after: dict[str, Any] | None
-    for_whom_before: NotRequired[dict[str, Any]]
+    after: Answers | None
+    for_whom_before: NotRequired[Answers]
     """the case's `for_whom`; only if the correction has changed it, and that was recorded"""
-    for_whom_after: NotRequired[dict[str, Any]]
+    for_whom_after: NotRequired[Answers]
 
 
 class AnswerChangeList(TypedDict):

@@ -1,10 +1,12 @@
 """The valid licences of the person whom a case names, and of its applicant."""
 
-from typing import Any, NotRequired, TypedDict
+from typing import NotRequired, TypedDict
+
+from chassis.domain.responses.results import StatedField
 
 
 class HeldLicenceDetails(TypedDict):
-    fields: list[dict[str, Any]]
+    fields: list[StatedField]
     valid_until: str | None
     may_revoke: bool
 

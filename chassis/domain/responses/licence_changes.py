@@ -2,7 +2,7 @@
 
 from typing import TypedDict
 
-from chassis.domain.responses.licences import FamilyService
+from chassis.domain.responses.items import FamilyService
 
 
 class ChangedFact(TypedDict):

@@ -3,17 +3,11 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Annotated, Any, TypedDict
+from typing import Annotated, TypedDict
 
+from chassis.domain.responses.documents import StoredAttachment
+from chassis.domain.responses.results import StatedField
 from onehall.contracts.errors import Fault
-
-
-class FamilyService(TypedDict):
-    code: str
-    name: dict[str, str]
-    effect: str
-    situation: str | None
-    is_online: bool
 
 
 class LicenceChoice(TypedDict):
@@ -35,7 +29,7 @@ class LicenceDraft(TypedDict):
 
     draft: str | None
     case: str | None
-    files: list[dict[str, Any]]
+    files: list[StoredAttachment]
 
 
 class CaseLicence(TypedDict):
@@ -44,8 +38,8 @@ class CaseLicence(TypedDict):
     effect: str
     name: dict[str, str]
     number: str | None
-    fields: list[dict[str, Any]]
-    changes: list[dict[str, Any]]
+    fields: list[StatedField]
+    changes: list[StatedField]
     """The fields that an approval would change or add, with their new values."""
     changed_tables: list[dict[str, str]]
     """The titles of the annex's tables that it would change or add."""

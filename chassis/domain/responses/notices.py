@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
-from chassis.domain.remedies import Remedy
 from chassis.domain.responses.records import SealedFile, SealState
+from chassis.domain.responses.remedy import Remedy
 
 NoticeKind = Literal["acceptance", "provisional-acceptance", "non-acceptance", "correction", "extension"]
 

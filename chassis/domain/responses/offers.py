@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any, Final, Literal, NotRequired, TypedDict
+from typing import Final, Literal, NotRequired, TypedDict
 
+from chassis.domain.responses.open_data import Answers
+from chassis.domain.responses.results import StatedField
 from chassis.formats.spreadsheets.review import Reason, Review
 from onehall.contracts.identity_verification import Comparison
 
@@ -17,7 +19,7 @@ OFFER: Final = "offer"
 
 ListStatus = Literal["uploading", "in-review", "approved", "cancelled"]
 OfferState = Literal["open", "with-officer", "granted", "refused", "revoked", "cancelled"]
-Field = dict[str, Any]
+Field = StatedField
 """A value with its title, as results have it."""
 Names = dict[str, str]
 
@@ -29,7 +31,7 @@ class SheetRow(TypedDict):
     name: str
     number: str
     is_company: bool
-    granted: dict[str, Any]
+    granted: Answers
     account: NotRequired[str | None]
 
 
@@ -50,7 +52,7 @@ class ListedItem(TypedDict):
     name: Names
     region_name: Names
     audience: str
-    granted: dict[str, Any]
+    granted: Answers
 
 
 class ListSummary(TypedDict):
@@ -137,7 +139,7 @@ class CaseOffer(OfferView):
     name: str
     number: str
     is_cancelled: bool
-    granted: dict[str, Any]
+    granted: Answers
 
 
 class OfferDraft(TypedDict):

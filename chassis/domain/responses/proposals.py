@@ -1,8 +1,9 @@
 """Decisions that wait for a review or a signature, as `cases` sends them to officers."""
 
-from typing import Any, Final, Literal, TypedDict
+from typing import Final, Literal, TypedDict
 
 from chassis.domain.responses.cases import CaseView
+from chassis.domain.responses.printed_results import PrintedBody
 
 MAX_SIGNED_AT_ONCE: Final = 20
 
@@ -31,7 +32,7 @@ class ProposedFile(TypedDict):
 
 
 class ProposedDecision(TypedDict):
-    result: dict[str, Any]
+    result: PrintedBody
     """what the document would print if it were issued today, without its verification code and series numbers"""
     valid_months: int | None
     """set if the last day counts from the day of issue"""

@@ -1,6 +1,9 @@
 """The draft of a result, as `cases` sends it to whoever may approve the case."""
 
-from typing import Any, Final, Literal, NotRequired, TypedDict
+from typing import Final, Literal, NotRequired, TypedDict
+
+from chassis.domain.responses.open_data import Answer, JsonSchema
+from chassis.domain.responses.results import AnnexView, StatedField
 
 MAX_LINE: Final = 500
 MAX_NAME: Final = 100
@@ -69,9 +72,9 @@ class DraftSubject(TypedDict):
 
 class EditableValue(TypedDict):
     name: str
-    question: dict[str, Any]
+    question: JsonSchema
     """its JSON Schema"""
-    value: Any
+    value: Answer
     is_required: bool
 
 
@@ -88,8 +91,8 @@ class ResultDraft(TypedDict):
     """the person who holds it, although the form names a company"""
     company_name: str | None
     """the holding company's registered name, which no correction of the case changes"""
-    fields: list[dict[str, Any]]
-    annex: list[dict[str, Any]]
+    fields: list[StatedField]
+    annex: list[AnnexView]
     numbered: list[dict[str, str]]
     """the titles of the numbers that the approval gives"""
     has_validity: bool
@@ -101,9 +104,9 @@ class ResultDraft(TypedDict):
     """the granted field that is the last day"""
     granted_rows: dict[str, str]
     """for each granted field whose value a successor keeps, the name of its row in `fields`"""
-    before: list[dict[str, Any]]
+    before: list[StatedField]
     editable: list[EditableValue]
-    unstated: list[dict[str, Any]]
+    unstated: list[StatedField]
     notes: list[str]
     """warnings to show with the draft. Once the officer has seen them, send their codes in `confirmed`"""
     describes_change: bool

@@ -1,9 +1,9 @@
 """A second attempt: an application that begins from a case that has ended without an approval."""
 
-from typing import Any, TypedDict
+from typing import TypedDict
 
 from chassis.domain.responses import LanguageText
-from chassis.domain.responses.documents import AttachmentView
+from chassis.domain.responses.documents import AttachmentView, StoredAttachment
 from chassis.domain.responses.notices import RequestedThing
 
 
@@ -43,5 +43,5 @@ class SecondAttemptStart(TypedDict):
 class SecondAttemptDraft(TypedDict):
     draft: str
     filed_as: str | None
-    files: dict[str, dict[str, Any]]
+    files: dict[str, StoredAttachment]
     """what the gateway has to copy, by the idempotency key of each upload"""

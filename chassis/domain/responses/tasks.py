@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Annotated, Any, Final, TypedDict
+from typing import Annotated, Final, NotRequired, TypedDict
+
+from chassis.domain.responses import LanguageText
+from chassis.domain.responses.items import NamedItem
 
 CORRECT: Final = "correct"
 """An office has requested something that is missing or wrong, and the case waits for it."""
@@ -31,9 +34,37 @@ class MemberScope(TypedDict):
     items: list[str]
 
 
+class Todo(NamedItem):
+    """Something that waits for a person: a task, evidence, an offer, a result, a renewal or a draft."""
+
+    kind: str
+    on: str | None
+    """The last day. For a result it is the day of issue."""
+    named: str | None
+    number: NotRequired[str | None]
+    applicant: NotRequired[str]
+    # a task
+    missing: NotRequired[list[LanguageText]]
+    step: NotRequired[LanguageText]
+    is_visit: NotRequired[bool]
+    # a result
+    ways: NotRequired[list[str]]
+    # a renewal
+    certificate: NotRequired[str]
+    name: NotRequired[LanguageText | None]
+    renew_by: NotRequired[str | None]
+    is_past_renew_by: NotRequired[bool]
+    # a draft
+    draft: NotRequired[str]
+    channel: NotRequired[str]
+    updated_at: NotRequired[str]
+    filed_as: NotRequired[str | None]
+    is_withdrawn: NotRequired[bool]
+
+
 class CompanyTasks(TypedDict):
     """`waiting` has the to-dos of the most urgent cases, each with its `applicant`. `counts` maps companies to the
     number of all their cases that wait for the member."""
 
-    waiting: list[dict[str, Any]]
+    waiting: list[Todo]
     counts: dict[str, int]

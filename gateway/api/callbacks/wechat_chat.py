@@ -14,12 +14,13 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import Annotated, Any, Final
+from typing import Annotated, Final
 from xml.etree import ElementTree
 
 from fastapi import HTTPException, Query, Request
 from starlette.responses import PlainTextResponse, Response
 
+from chassis.domain.responses.progress import ProgressView
 from chassis.domain.responses.tasks import QUESTION
 from chassis.util import clock, request_context
 from chassis.util.readable_codes import ALPHABET, LENGTH
@@ -240,7 +241,7 @@ async def _find_progress(rpc: Rpc, translate: Catalogue, number: str, code: str)
     return _Progress(_progress_text(case, translate), is_found=True)
 
 
-def _progress_text(case: Mapping[str, Any], translate: Catalogue) -> str:
+def _progress_text(case: ProgressView, translate: Catalogue) -> str:
     lines = [
         f"{translate.pick(case['item_name'])} {case['number']}",
         (f"{translate.word('status', name_outcome(case))}。{translate('progress.awaited-' + case['awaited'])}"),

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
 from typing import Annotated, Any, Final, Literal
 
 from pydantic import Field
 
 from chassis.domain.filing_options import FilingOptions
-from chassis.domain.responses import LanguageText, offices, result_paper, tasks
+from chassis.domain.responses import LanguageText, offices, result_paper, tasks, worklist
 from chassis.domain.responses import cases as responses
-from chassis.domain.responses.cases import CaseStatus, Decision, Outcome
 from chassis.domain.withholding import Withholding
 from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom, dump_for_whom
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
@@ -264,83 +262,51 @@ class Due(LazyModel):
     one. `days_left` is only set while the time limit is paused (`stopped`)."""
 
 
-class JointName(LazyModel):
-    number: str
-    item_name: LanguageText
+@describes(responses.JointName, without={"outcome", "not_begun"})
+class JointName(LazyModel): ...
 
 
+@describes(responses.UnusedConsent)
 class UnusedConsent(LazyModel):
     """A document that the applicant has to hand in, because the platform cannot use the consent to get it from its
     issuer."""
 
-    number: str = Field(
-        description="the number of the case; in a joint case, that of the part, or of the first part if no part needs"
-        " the document"
-    )
-    document: str
     reason: str = Field(
-        examples=["not-fetched", "no-agreement", "not-own", "asked-too-often", "answers-changed", "later-part"],
-        description="`not-fetched`: the platform does not get this document for the item; `no-agreement`: its issuer"
-        " may not be asked now; `not-own`: the document is found by the applicant's confirmed ID number, and the form"
-        " has another one; `asked-too-often`; `answers-changed`: it was looked up for the draft with other answers;"
-        " `later-part`: only a part of the joint case that has not begun needs it",
+        examples=["not-fetched", "no-agreement", "not-own", "asked-too-often", "answers-changed", "later-part"]
     )
-    detail: LanguageText = Field(description="the reason in words, and what the applicant can do")
+    detail: LanguageText
 
 
+@describes(responses.RepeatView, optional={"outcome", "was_approved"})
 class Repeat(LazyModel):
     """Another case in which answers are the same that may count only once, such as the number of an invoice. It is
     open, or was approved and its result is valid. An approved payment counts whatever became of its case."""
 
-    number: str
-    answers: list[str] = Field(description="the fields or cells of this case's form that have the same answers there")
-    department: str = Field(description="the department that handles the other case. It can tell you more")
-    region: str
-    may_open: bool = Field(description="whether you may see the other case. If not, the members below are null")
-    item_name: LanguageText | None
-    status: CaseStatus | None
-    decision: Decision | None
-    outcome: Outcome | None = None
-    was_approved: bool | None = Field(default=None, description="whether it was ever approved, also before a reopening")
-    submitted_at: datetime | None
-    valid_until: date | None
 
-
+@describes(responses.CaseReference)
 class CaseReference(LazyModel):
     """A number that a department's own system or a partner has for the case."""
 
-    owner: str = Field(description="the department, or the partner")
-    reference: str
 
-
-class CaseReferences(LazyModel):
-    items: list[CaseReference]
-    next: str | None
+@describes(responses.CaseReferences)
+class CaseReferences(LazyModel): ...
 
 
 class NewReference(Body):
     reference: Annotated[Text, Field(min_length=1, max_length=100, description="the number in your own system")]
 
 
+@describes(responses.StillMissing)
 class StillMissing(LazyModel):
     """Something that the applicant still has to add to the case."""
 
-    document: str | None = Field(description="the code of a document of the item: upload a file for it")
-    field: str | None = Field(description="a field or cell of the form: send the whole form again")
-    name: LanguageText | None = Field(description="the name of the document or field")
-    text: str | None = Field(description="what staff have written about it")
 
-
+@describes(responses.DoubtView)
 class Doubt(LazyModel):
     """A plausibility warning: an answer of the form that cannot be true, or that only fills a gap. The applicant was
     asked about it on our own pages. Ask them, or compare it with the documents."""
 
-    field: str
-    rule: str = Field(
-        examples=["same-number", "birth-date", "age", "no-name", "no-address", "no-phone"], description="what is odd"
-    )
-    other: str = Field(description="the field that the answer does not fit, or an empty text")
-    value: str = Field(description="what the other field tells, such as the date of birth in an ID number, or empty")
+    rule: str = Field(examples=["same-number", "birth-date", "age", "no-name", "no-address", "no-phone"])
 
 
 @describes(tasks.Task)
@@ -383,22 +349,7 @@ class CollectionPlace(LazyModel):
 class ResultPaper(LazyModel): ...
 
 
-_UNPUBLISHED_IN_CASE: Final = {
-    "progress_link",
-    "result",
-    "applicant_label",
-    "lacking",
-    "working_days_left",
-    "needs_call",
-    "has_new_correction",
-    "licence_ends_on",
-    "referral_reasons",
-    "helping_office",
-    "is_proposed",
-    "has_returned_proposal",
-    "proposal",
-    "township",
-}
+_UNPUBLISHED_IN_CASE: Final = {"progress_link", "result", "lacking", "township"}
 
 
 @describes(
@@ -410,13 +361,6 @@ _UNPUBLISHED_IN_CASE: Final = {
 )
 class Case(LazyModel):
     awaits_applicant: bool = False
-    # the service has these as untyped dictionaries
-    joint_case: JointName | None = None
-    missing: list[StillMissing] | None = None
-    repeats: list[Repeat] | None = None
-    doubts: list[Doubt] | None = None
-    references: list[CaseReference] | None = None
-    unused_consents: list[UnusedConsent] | None = None
     progress_page: str | None = Field(
         default=None,
         description="for partners, in the response to a filing: a link for the applicant, which shows the progress for"
@@ -452,13 +396,8 @@ class CaseAssignment(Body):
     )
 
 
-class AssignedCases(LazyModel):
-    given: dict[str, int] = Field(description="account -> the number of cases that it got")
-    left: list[str] = Field(
-        description="cases that were not assigned: they have changed since you read them, or none of these colleagues"
-        " may handle them"
-    )
-    next: str | None = Field(description="the `cursor` for the next call, since one call assigns 100 cases at most")
+@describes(worklist.AssignedCases)
+class AssignedCases(LazyModel): ...
 
 
 class NextCase(LazyModel):

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-
 from pydantic import Field
 
+from chassis.domain.responses import casework
 from gateway.api.cases.official_schemas import OFFICIAL, Official
 from gateway.api.lazy_model import LazyModel
+from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Note
 
 
@@ -16,14 +16,9 @@ class CaseNoteWriting(Body):
     official: Official | None = Field(default=None, description=OFFICIAL)
 
 
-class CaseNote(LazyModel):
-    at: datetime
-    role: str = Field(description="the role of whoever has written it")
-    department: str | None
-    text: str
-    is_mine: bool = Field(description="whether you have written it; true for a system if it was one of its officials")
-    name: str | None = Field(description="the colleague's name, if it is somebody of your own department")
+@describes(casework.CaseNote)
+class CaseNote(LazyModel): ...
 
 
-class CaseNotes(LazyModel):
-    items: list[CaseNote]
+@describes(casework.CaseNotes)
+class CaseNotes(LazyModel): ...

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from typing import Literal
-from uuid import UUID
 
 from pydantic import Field
 
+from chassis.domain.responses import casework
 from gateway.api.cases.case_schemas import Case
 from gateway.api.lazy_model import LazyModel
+from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Note
 
 Act = Literal["reopen", "revoke", "untrue"]
@@ -23,20 +23,14 @@ class SecondOfficerAsking(Body):
     note: Note = Field(description="why. The applicant reads this when a colleague has confirmed it")
 
 
-class NewSecondOfficerRequest(LazyModel):
-    id: UUID
+@describes(casework.NewSecondOfficerRequest)
+class NewSecondOfficerRequest(LazyModel): ...
 
 
+@describes(casework.SecondOfficerRequest)
 class SecondOfficerRequest(LazyModel):
-    id: UUID
     act: Act
-    reason: str | None
-    note: str
-    asked_at: datetime
-    asked_by: str | None = Field(description="the name of the officer who asks, if it is known")
-    is_own: bool
-    may_confirm: bool = Field(description="whether you are the colleague who may confirm this")
-    needs_signer: bool = Field(default=False, description="whether only one of the office's signers may confirm this")
+    needs_signer: bool = False
 
 
 class CaseToConfirm(Case):

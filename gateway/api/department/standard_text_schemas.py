@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from typing import Annotated, Literal
-from uuid import UUID
 
 from pydantic import Field
 
-from chassis.domain.responses import LanguageText
+from chassis.domain.responses import casework
 from gateway.api.lazy_model import LazyModel
+from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Language, Note, Text
 
 TextUse = Literal["correction", "approval", "refusal", "answer"]
@@ -38,18 +37,11 @@ class StandardTextWriting(Body):
     )
 
 
+@describes(casework.StandardText)
 class StandardText(LazyModel):
-    id: UUID
     texts: dict[Language, StandardTextWords]
-    item: str | None
-    item_name: LanguageText | None
     used_for: TextUse | None
-    revision: int
-    changed_at: datetime
-    changed_by: str | None = Field(description="the name of the person who changed it last, if it is known")
 
 
-class StandardTextList(LazyModel):
-    items: list[StandardText]
-    next: str | None
-    may_write: bool = Field(description="whether the caller may add, change and remove them")
+@describes(casework.StandardTextList)
+class StandardTextList(LazyModel): ...

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import uuid
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import Header, Query
 from starlette.responses import Response
 
+from chassis.domain.responses import casework as responses
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.department.standard_text_schemas import StandardText, StandardTextList, StandardTextWriting, TextUse
@@ -69,5 +70,5 @@ async def remove_standard_text(services: Services, actor: CasesActor, text: Id, 
     return Response(status_code=204)
 
 
-def _response(text: dict[str, Any], status: int = 200, headers: dict[str, str] | None = None) -> Response:
+def _response(text: responses.StandardText, status: int = 200, headers: dict[str, str] | None = None) -> Response:
     return JSONResponse(text, status_code=status, headers={"ETag": f'"{text["revision"]}"', **(headers or {})})

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from typing import Literal
 
 from pydantic import Field
 
-from chassis.domain.responses import LanguageText
+from chassis.domain.responses import documents
 from gateway.api.lazy_model import LazyModel
+from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Note
 
 
@@ -23,12 +23,5 @@ class DeclarationCheck(Body):
     note: Note | None = Field(default=None, description="with `untrue`: what is not true. The applicant can read this")
 
 
-class Declared(LazyModel):
-    document: str
-    words: LanguageText = Field(description="what the applicant has declared")
-    at: datetime
-    actor: str
-    channel: str
-    hall: str | None
-    is_demanded: bool = Field(description="whether staff have asked for the document itself since then")
-    is_handed_in: bool
+@describes(documents.DeclarationView)
+class Declared(LazyModel): ...

@@ -8,6 +8,7 @@ from pydantic import Field
 
 from chassis.domain.responses import documents as responses
 from chassis.domain.responses.confirmations import ConfirmationView, OnlineFormView
+from chassis.domain.responses.evidence import OfferView
 from gateway.api.documents.declaration_schemas import Declared
 from gateway.api.documents.evidence_schemas import Evidence
 from gateway.api.lazy_model import LazyModel
@@ -24,7 +25,7 @@ class File(LazyModel): ...
 class AskedDocument(LazyModel): ...
 
 
-@describes(responses.OfferView)
+@describes(OfferView)
 class DocumentOffer(LazyModel):
     evidence: Evidence | None
 

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
-from typing import Annotated, Any, Literal
-from uuid import UUID
+from typing import Annotated, Literal
 
 from pydantic import Field
 
-from chassis.domain.responses import LanguageText, objections
-from chassis.domain.responses.documents import ChoiceView, RecordTerms
+from chassis.domain.responses import evidence, objections
+from chassis.domain.responses.evidence import ChoiceView, RecordTerms
 from gateway.api.item_schemas import NamedItem
 from gateway.api.lazy_model import LazyModel
 from gateway.api.response_models import describes
@@ -59,55 +57,27 @@ class EvidenceAnswer(Body):
     )
 
 
+@describes(evidence.EvidenceState)
 class EvidenceState(LazyModel):
-    id: UUID
     status: EvidenceStatus
 
 
+@describes(evidence.ComparedField)
 class ComparedField(LazyModel):
-    field: str
-    title: LanguageText
-    values: dict[str, LanguageText]
     outcome: CheckOutcome
-    said: str | None = Field(description="the answer in the form")
-    found: str | None = Field(description="the value in the evidence")
 
 
+@describes(evidence.EvidenceCheck)
 class EvidenceCheck(LazyModel):
     """The comparison of the evidence with the form. The case is not refused because of a difference."""
 
-    fields: list[ComparedField]
-    differs: bool
-    reason: str | None = Field(description="the applicant's explanation of the differences")
 
-
+@describes(evidence.EvidenceView, without={"objection", "is_record", "record", "is_from_list", "is_withheld"})
 class Evidence(LazyModel):
-    id: UUID | None
-    document: str
-    # the code of a document type
-    paper: str
     source_kind: Literal["department", "organisation"]
-    source: str
-    source_name: LanguageText | None
     status: EvidenceStatus
-    may: list[Literal["consent", "use", "decline", "withdraw", "correct"]] = Field(
-        description="what the applicant can do now"
-    )
-    consented_at: datetime | None
-    asked_at: datetime | None
-    due_at: datetime | None
-    answered_at: datetime | None
-    valid_until: date | None
-    origin: Literal["certificate", "evidence", "joint"] | None = Field(
-        description="where the platform already had it, if nobody was asked. `joint` is another part of the same joint"
-        " case"
-    )
-    reason: str | None
-    fields: dict[str, Any] = Field(
-        description="the contents of the evidence. Until it is used, only the applicant sees them"
-    )
-    labels: dict[str, Any]
-    is_lost: bool = Field(description="true if the contents can no longer be read")
+    may: list[Literal["consent", "use", "decline", "withdraw", "correct"]]
+    origin: Literal["certificate", "evidence", "joint"] | None
 
 
 @describes(RecordTerms)
@@ -137,79 +107,35 @@ class Objection(LazyModel):
     """What the applicant says is wrong in a fetched document or record."""
 
 
+@describes(evidence.CaseEvidence, without={"is_holder_uncompared"})
 class CheckedEvidence(Evidence):
-    objection: Objection | None = Field(default=None, description="it stays if the document is declined or replaced")
-    choices: list[DocumentChoice] | None = Field(default=None, description="only for a linked document")
-    is_from_register: bool | None = Field(default=None, description="true if only a register was asked")
-    is_record: bool | None = Field(default=None, description="true for the applicant's own record in a register")
-    record: dict[str, Any] | None = Field(
-        default=None,
-        description="its stored copy, like `record` of an enquiry. Only the applicant at level 3, with the scope"
-        " `records`, and the department that decides get it",
-    )
-    is_from_list: bool | None = Field(
-        default=None,
-        description="true if the applicant picked it from a library's list. A person's is read like a record",
-    )
-    is_withheld: bool | None = Field(default=None, description="true if it was provided, but you may not read it")
-    is_taken_back: bool = Field(
-        description="true if the certificate that it was taken from was revoked or replaced since then"
-    )
-    also_for: list[NamedItem] = Field(
-        description="other parts of the joint case that share this evidence: one action counts for all of them"
-    )
-    check: EvidenceCheck
+    also_for: list[NamedItem]
 
 
-class EvidenceList(LazyModel):
-    items: list[CheckedEvidence]
-    next: str | None
+@describes(evidence.EvidenceList)
+class EvidenceList(LazyModel): ...
 
 
-class OwnEvidence(Evidence):
-    number: str
-    item: str
-    item_name: LanguageText
-    paper_name: LanguageText
-    named: str | None = Field(default=None, description="whom or what the application is about")
-    consented_until: datetime | None
+@describes(
+    evidence.OwnEvidence,
+    without={"objection", "is_record", "record", "is_from_list", "is_withheld", "draft"},
+    optional={"named"},
+)
+class OwnEvidence(Evidence): ...
 
 
-class OwnEvidenceList(LazyModel):
-    items: list[OwnEvidence]
-    next: str | None
+@describes(evidence.OwnEvidenceList)
+class OwnEvidenceList(LazyModel): ...
 
 
+@describes(evidence.ListedRequest)
 class ListedRequest(LazyModel):
-    id: UUID
-    number: str
-    item: str
-    item_name: LanguageText
-    paper: str
-    paper_name: LanguageText
     status: EvidenceStatus
-    asked_at: datetime | None
-    due_at: datetime | None
 
 
-class EvidenceRequestList(LazyModel):
-    items: list[ListedRequest]
-    next: str | None
+@describes(evidence.EvidenceRequestList)
+class EvidenceRequestList(LazyModel): ...
 
 
-class EvidenceRequest(ListedRequest):
-    keys: dict[str, str] = Field(
-        description="the keys by which you find the evidence, such as an ID number; empty if no answer is needed any"
-        " more"
-    )
-    labels: dict[str, Any]
-    answer_key: dict[str, Any] | None = Field(
-        default=None,
-        description="the public key (RFC 7517) for encrypting an answer that you send over the bus"
-        " (`evidence.answered`)",
-    )
-    form: dict[str, Any] | None = Field(
-        default=None,
-        description="what your answer may contain: `properties` (JSON Schema 2020-12), and which of them are"
-        " `required`. Null if neither an item nor the kind of evidence defines it",
-    )
+@describes(evidence.EvidenceRequest, optional={"answer_key", "form"})
+class EvidenceRequest(ListedRequest): ...

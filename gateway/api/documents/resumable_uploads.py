@@ -21,6 +21,7 @@ from fastapi import Depends, HTTPException, Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from chassis.domain.responses.documents import StoredAttachment
 from chassis.formats.errors import FileRefused
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.router_factory import make_router
@@ -239,7 +240,7 @@ def _checksum(header: str | None) -> tuple[Any, bytes]:
         raise HTTPException(400) from None
 
 
-def _expires(file: dict[str, Any]) -> dict[str, str]:
+def _expires(file: StoredAttachment) -> dict[str, str]:
     """Return the header that says when an unfinished upload expires. Return no header if all bytes have arrived, since
     the upload then does not expire."""
     if file["expires_at"] is None:

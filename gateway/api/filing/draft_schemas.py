@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
 from pydantic import Field
 
@@ -17,11 +17,8 @@ Revision = Annotated[int, Field(ge=0, le=2**31 - 1)]
 SaveId = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,64}(\.[0-9]{1,15})?$")]
 
 
-class KnownAnswers(LazyModel):
-    answers: dict[str, Any] = Field(description="field of the form -> its value, in the format of the form")
-    sources: dict[str, responses.Source] = Field(
-        description="field -> the source of its answer. Answers that a person has typed or changed are not listed"
-    )
+@describes(responses.KnownAnswers)
+class KnownAnswers(LazyModel): ...
 
 
 class DraftBeginning(Body):

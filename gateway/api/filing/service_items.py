@@ -53,7 +53,7 @@ async def get_known_answers(services: Services, actor: CasesActor, code: str) ->
     from certificates that were issued here, and from their last cases. No register is asked. Only the platform's own
     clients get the number of the identity document and the phone number."""
     known = await known_answers(services, actor, code)
-    return JSONResponse({"answers": known.answers, "sources": known.sources}, headers={"Cache-Control": "no-store"})
+    return JSONResponse(known, headers={"Cache-Control": "no-store"})
 
 
 def _public(content: Any) -> Response:

@@ -7,6 +7,7 @@ from typing import Any
 
 from starlette.responses import Response
 
+from chassis.domain.responses.my_cases import MandateTarget
 from gateway.api.authentication import ContactsActor, Services
 from gateway.api.internal.contact_schemas import (
     AgentsQuestion,
@@ -68,7 +69,9 @@ async def list_standing(services: Services, actor: ContactsActor, question: Stan
     """
     numbers = [number for number in question.numbers if number.isdecimal()]
     messages = [number for number in question.numbers if not number.isdecimal()]
-    found = await services.by(actor).call(cases.list_standing, numbers) if numbers else {}
+    found: dict[str, object] = {}
+    if numbers:
+        found |= await services.by(actor).call(cases.list_standing, numbers)
     if messages:
         found |= await services.by(actor).call(rating.list_message_standing, messages)
     return JSONResponse(found)
@@ -107,7 +110,7 @@ async def list_agents(services: Services, actor: ContactsActor, question: Agents
     return JSONResponse([_select_agents(matter, mandates, filed) for matter in question.matters])
 
 
-def _select_agents(matter: Matter, mandates: dict[str, list[Principal]], filed: dict[str, dict[str, Any]]) -> list[str]:
+def _select_agents(matter: Matter, mandates: dict[str, list[Principal]], filed: dict[str, MandateTarget]) -> list[str]:
     target = Target(matter.account, matter.item)
     if matter.number in filed and filed[matter.number]["applicant"] == matter.account:
         target = Target(**filed[matter.number])

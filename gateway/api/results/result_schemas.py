@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
-from typing import Any, Literal
+from typing import Literal
 
 from pydantic import Field
 
-from chassis.domain import remedies
-from chassis.domain.responses import LanguageText, licences
+from chassis.domain.responses import LanguageText, licences, remedy, results
 from gateway.api.cases.case_schemas import CollectionPlace
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.item_schemas import HallContact
@@ -18,94 +16,42 @@ from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Note
 
 
+@describes(results.StatedField)
 class StatedField(LazyModel):
     """Something that a result says: an answer of the applicant, or what the office has granted."""
 
-    name: str
-    title: LanguageText
-    value: str | int | bool = Field(description="several choices are joined by commas")
-    unit: LanguageText | None = Field(None, description="the unit of an amount or a decimal")
-    format: str | None = Field(description="the `format` of its JSON Schema, or else its `x-kind`")
-    labels: dict[str, LanguageText] = Field(description="the names of its choices")
-    is_statement: bool = Field(default=False, description="only the applicant has stated it, and nobody has checked it")
+    value: str | int | bool
+    is_statement: bool = False
 
 
+@describes(results.ResultFacts, optional={"valid_from", "file_sha256"})
 class _Result(LazyModel):
-    number: str = Field(description="the number of the document")
     form: Literal["certificate", "decision"]
     decision: Literal["approved", "refused"]
-    name: LanguageText
-    item_name: LanguageText
-    department: str = Field(description="the department that decided")
-    department_name: LanguageText = Field(description="the name of the authority in whose name it was issued")
-    issued_on: date
-    valid_until: date | None = Field(description="the last day on which it is valid; null if it does not expire")
-    valid_from: date | None = Field(default=None, description="the first day on which it is valid, if it names one")
-    is_not_yet_valid: bool = Field(
-        default=False, description="`valid_from` is still to come. `status` is `valid` then, so check both"
-    )
+    is_not_yet_valid: bool = False
     is_deemed_renewed: bool = Field(
         default=False,
         description="it is `expired`, but its renewal was filed in time and is undecided, and so counts as granted"
         " (Administrative Licensing Law, article 50)",
     )
     is_renewal_pending: bool = Field(default=False, description="an application to renew it is open")
-    has_validity: bool = Field(
-        default=True,
-        description="whether it states how long it is valid. A decision, a statement of a payment and an entry in a"
-        " register do so only with a first or a last day",
-    )
-    is_period_statement: bool = Field(default=False, description="only the applicant has stated its first or last day")
+    has_validity: bool = True
+    is_period_statement: bool = False
     status: Literal["valid", "expired", "superseded", "revoked"]
-    was_revoked: bool = Field(default=False, description="it is `superseded`, and had been `revoked` since `ended_at`")
-    ended_at: datetime | None
-    file_sha256: str | None = Field(
-        default=None, description="the SHA-256 of the file that the office has issued with it, if any"
-    )
+    was_revoked: bool = False
 
 
+@describes(results.AutomaticChecks)
 class Checked(LazyModel):
-    passed: list[str] = Field(description="the checks that it has passed", examples=[["identity", "documents"]])
-    has_unread_uploads: bool
+    passed: list[str] = Field(examples=[["identity", "documents"]])
 
 
+@describes(results.ResultView, without={"company_name"}, optional={"checked", "reason"})
 class Certificate(_Result):
-    fields: list[StatedField] = Field(description="the values that the document states, in its order")
-    particulars: list[StatedField] = Field(
-        default_factory=list,
-        description="its further rows, which no verification shows: `:situation`, `:concerned`, `:granted_line`,"
-        " `:amount`, `:months`, `:account` and `:corrects`",
-    )
-    granted: dict[str, Any] = Field(
-        description="what the office has granted, as the item's `result.granted` describes it. A granted last day is"
-        " `valid_until`"
-    )
-    end_reason: str | None
-    result: str
-    case: str
-    item: str
-    item_version: int
-    paper: str = Field(
-        description="the code of this kind of document in the catalogue, as in `proofs` of an item's documents"
-    )
-    named: str | None = Field(description="the person whom it is about")
-    renewable_from: date | None = Field(description="the first day on which it can be renewed; null if it never can")
-    may_renew: bool
-    renew_by: date | None = Field(
-        default=None, description="the legal deadline for the application to renew it; null if none is known"
-    )
-    is_past_renew_by: bool = Field(default=False, description="whether that deadline has passed")
-    collection: str | None = Field(default=None, description="`answer` for an enquiry, and `receipt` for a report")
-    may_concern_another: bool = Field(
-        default=False, description="of an answer: a clerk must check that the visitor is entitled to it"
-    )
-    is_automatic: bool = Field(default=False, description="whether it was approved automatically, by no person")
-    checked: Checked | None = Field(default=None, description="of an automatic approval; null if not recorded")
-    code: str = Field(
-        description="the verification code. Anybody who has it can verify the document. Empty if the code can no longer"
-        " be read"
-    )
-    reason: str | None = Field(default=None, description="the reason for the decision")
+    particulars: list[StatedField] = Field(default_factory=list)
+    is_past_renew_by: bool = False
+    may_concern_another: bool = False
+    is_automatic: bool = False
 
 
 @describes(licences.LicenceChoice)
@@ -117,71 +63,44 @@ class LicenceChoice(LazyModel):
 class LicenceChoices(LazyModel): ...
 
 
+@describes(results.ResultToFetch, optional={"named"})
 class ToFetch(LazyModel):
     """A result on paper that waits for its holder to collect it."""
 
-    case: str
-    name: LanguageText
-    item_name: LanguageText
-    named: str | None = Field(default=None, description="whom the result is about, such as one of several children")
-    halls: list[HallContact] = Field(description="where and when the holder can collect it")
-    place: CollectionPlace = Field(description="the first of the `halls`, or the office if it has none")
+    halls: list[HallContact]
+    place: CollectionPlace
 
 
+@describes(results.CertificateList, without={"outdated"})
 class CertificateList(LazyModel):
-    items: list[Certificate]
-    next: str | None
-    to_fetch: list[ToFetch] = Field(description="only on the first page of the list")
-    has_more_to_fetch: bool = Field(default=False, description="older results may also be ready; see their cases")
+    has_more_to_fetch: bool = False
 
 
-class Download(LazyModel):
-    at: datetime
-    channel: str
-    actor: str
-    language: str
-    hall: str | None = None
+@describes(results.DownloadView)
+class Download(LazyModel): ...
 
 
-class ResultSeal(LazyModel):
-    state: Literal["sealed", "awaited", "on-request"] = Field(
-        description="`on-request` means that the first download lets the document be sealed"
-    )
-    media_type: str | None = Field(description="the type of the sealed document")
-    fault: str | None = Field(description="why the seal service refuses it; only for officers")
+@describes(results.SealView)
+class ResultSeal(LazyModel): ...
 
 
-class AnnexColumn(LazyModel):
-    name: str
-    title: LanguageText
+@describes(results.AnnexColumn)
+class AnnexColumn(LazyModel): ...
 
 
+@describes(results.AnnexView)
 class AnnexTable(LazyModel):
-    name: str
-    title: LanguageText
-    columns: list[AnnexColumn]
-    rows: list[list[StatedField]] = Field(description="the cells of each row, without the empty ones")
-    is_statement: bool = Field(default=False, description="only the applicant has stated its rows")
+    is_statement: bool = False
 
 
-@describes(remedies.Remedy, optional=remedies.Remedy.__optional_keys__)
+@describes(remedy.Remedy, optional=remedy.Remedy.__optional_keys__)
 class Remedy(LazyModel):
     """Where a decision can be challenged, as it was known at the decision."""
 
 
+@describes(results.ResultDetails, without={"company_name", "is_without_case"})
 class ResultDetails(Certificate):
-    remedy: Remedy | None = Field(default=None, description="left out if the document names none")
-    annex: list[AnnexTable] = Field(default_factory=list, description="the rows that the document prints in its annex")
-    seal: ResultSeal | None = Field(
-        description="the electronic seal of the issuer; null if there is no seal service, or the result has ended"
-    )
-    delivered_by: str | None
-    downloads: list[Download] = Field(description="the last fifty downloads, the newest first")
-    may_revoke: bool = Field(description="whether you may revoke it alone")
-    may_ask_to_revoke: bool = Field(description="whether you may revoke it if a colleague confirms this")
-    reasons: list[str] = Field(description="the reasons for which it may be revoked")
-    photo: str | None = Field(description="the id of the file with the photo on it")
-    rare_characters: str = Field(description="characters in the document that some fonts do not have")
+    annex: list[AnnexTable] = Field(default_factory=list)
     unprinted: list[str] = Field(
         description="characters that none of our fonts has. The document shows their numbers instead: `[U+31350]`"
     )
@@ -194,18 +113,13 @@ class Revocation(Body):
     confirmed_by: Official | None = Field(default=None, description=CONFIRMED_BY)
 
 
-class MadeDocument(LazyModel):
-    language: str
-    sha256: str
+@describes(results.MadeDocument)
+class MadeDocument(LazyModel): ...
 
 
+@describes(results.Verification)
 class Verification(_Result):
     # a type that is null alone stops the usual generators of clients
-    end_reason: str | None = Field(description="always null: the reason is only shown to callers with a token")
-    fields: list[StatedField] = Field(description="what everybody may know of the document, such as a licence's number")
-    holder: str | None = Field(description="the first character of a person's name, or the whole name of a company")
-    company_name: str | None = Field(default=None, description="the company that holds it")
-    credit_code: str | None = Field(default=None, description="of that company")
-    is_held_by_person: bool = Field(default=False, description="the document names a company, but a person holds it")
-    documents: list[MadeDocument] = Field(description="the digests of all PDFs that were made of it")
-    proof: VerifiedProof | None = Field(default=None, description="only for the proof of a record")
+    end_reason: str | None
+    is_held_by_person: bool = False
+    proof: VerifiedProof | None = None

@@ -178,7 +178,7 @@ async def download_result_file(actor: CasesActor, files: FileService, number: st
 async def get_result(services: Services, actor: CasesActor, number: str, purpose: Purpose = None) -> Response:
     """Get what the certificate or decision of a case says, its verification code, and who has downloaded it."""
     result = await services.by(actor).call(cases.get_result, number, purpose)
-    return JSONResponse(result | {"unprinted": await unprinted_in(result)}, headers=NO_STORE)
+    return JSONResponse({**result, "unprinted": await unprinted_in(result)}, headers=NO_STORE)
 
 
 @router.post("/cases/{number:code}/result/revocation", status_code=204)

@@ -8,6 +8,7 @@ from uuid import UUID
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.my_cases import CaseName
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.rpc.methods import cases, identity
@@ -52,11 +53,11 @@ def merge_entries(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return shown
 
 
-async def _case_names(page: Page, entries: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
+async def _case_names(page: Page, entries: list[dict[str, Any]]) -> dict[str, CaseName]:
     """Return the names of the cases in these entries, by their numbers."""
     numbers = list({entry["number"] for entry in entries if entry["number"] and entry["what"] != "message"})
     try:
-        return dict(await page.call_as_oneself(cases.get_called, numbers)) if numbers else {}
+        return await page.call_as_oneself(cases.get_called, numbers) if numbers else {}
     except ServiceError:
         # the page still has the numbers
         return {}

@@ -13,7 +13,7 @@ from urllib.parse import quote
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.cases import HeldCertificate
+from chassis.domain.responses.my_cases import HeldCertificate
 from gateway.auth.channels import channel_for_path
 from gateway.auth.sessions import SESSION
 from gateway.http.lazy_routes import Router
@@ -192,7 +192,14 @@ async def _closing(page: Page, error: str = "") -> Response:
     waiting = todo_links.with_urls(own["waiting"], "")
     numbers = {each.get("number") for each in waiting}
     under_way = [
-        {"kind": "under-way", "item_name": each["item_name"], "on": None, "address": f"/cases/{each['number']}"}
+        todo_links.TodoRow(
+            kind="under-way",
+            item=each["item"],
+            item_name=each["item_name"],
+            named=None,
+            on=None,
+            address=f"/cases/{each['number']}",
+        )
         for each in own["under_way"]["items"]
         if each["number"] not in numbers
     ]
@@ -203,7 +210,7 @@ async def _closing(page: Page, error: str = "") -> Response:
 async def _closing_page(
     page: Page,
     error: str,
-    open_items: list[dict[str, Any]] | None,
+    open_items: list[todo_links.TodoRow] | None,
     certificates: Sequence[HeldCertificate] | None,
     of_companies: company_todos.CompanyTodos,
 ) -> Response:

@@ -4,7 +4,7 @@ can download."""
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from typing import Any, Final
 
 from gateway.pages.account.file_links import Part
@@ -82,7 +82,7 @@ async def _add_ratings(calls: Calls, found: dict[str, Any]) -> dict[str, Any]:
     return found | {"items": [case | {"rating": ratings.get(case["number"])} for case in found["items"]]}
 
 
-async def _pages(load: Callable[[str | None], Awaitable[dict[str, Any] | None]]) -> dict[str, Any] | None:
+async def _pages(load: Callable[[str | None], Awaitable[Mapping[str, Any] | None]]) -> dict[str, Any] | None:
     items: list[Any] = []
     cursor: str | None = None
     for _ in range(MAX_PAGES):

@@ -309,7 +309,7 @@ def _describe_evidence(words: Wording, evidence: Evidence) -> Iterator[str]:
     )
     if evidence["consented_at"]:
         yield words.pair(t("archive.consented-at"), words.moment(evidence["consented_at"]))
-    for label, value in in_words(map(dict, evidence["fields"]), t):
+    for label, value in in_words(evidence["fields"], t):
         yield words.pair(label, value)
     if evidence["valid_until"]:
         yield words.pair(t("archive.valid-until"), t.day(evidence["valid_until"]))
@@ -335,7 +335,7 @@ def _describe_values(words: Wording, result: Result | ProposedResult) -> Iterato
         yield t("archive.valid-from"), t.day(result["valid_from"])
     if result["valid_until"]:
         yield t("archive.valid-until"), t.day(result["valid_until"])
-    yield from in_words(map(dict, result["fields"]), t)
+    yield from in_words(result["fields"], t)
     for table in result["annex"]:
         for index, row in enumerate(table["rows"], 1):
             yield (

@@ -7,7 +7,8 @@ from functools import cached_property
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from chassis.domain.case_record import CaseRecord, Entry, Office, Person
+from chassis.domain.case_record import CaseRecord, Entry, Office
+from chassis.domain.responses.grounds import Person
 from gateway.i18n import Catalogue
 from gateway.pages.forms.schema_form import FilledForm
 from onehall.contracts.questions import held_licence

@@ -11,7 +11,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from chassis.domain.for_whom import ACCOUNT_REQUEST, PERSON_REQUEST, find_request_name
-from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.case_file import CaseFile, PaperHolder, PassedPaper, RequestableAgain
 from chassis.domain.responses.cases import HistoryEntry
 from chassis.domain.responses.result_paper import READY
 from gateway.i18n import Catalogue
@@ -160,20 +160,25 @@ class ChoiceForm(ActionForm):
     def list_answers(self, file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
         return [self.describe(choice, file, translate) for choice in file["choices"].get(self.name, [])]
 
-    def describe(self, choice: Any, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
+    def describe(self, choice: str, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
         return choice, translate.word(self.words, choice)
 
 
 class StepForm(ChoiceForm):
-    def describe(self, choice: Any, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
+    def describe(self, choice: str, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
         names = {step["code"]: step["name"] for step in file["item"].get("steps", ())}
         return choice, translate.pick(names[choice]) if choice in names else choice
 
 
 class ColleagueForm(ChoiceForm):
-    def describe(self, choice: Any, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
-        subject = choice["subject"]
-        return subject, translate("work.unnamed", account=subject[:8]) if choice["name"] == subject else choice["name"]
+    def list_answers(self, file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
+        answers = []
+        for colleague in file.get("assignable", ()):
+            name = colleague["name"]
+            if name == colleague["subject"]:
+                name = translate("work.unnamed", account=name[:8])
+            answers.append((colleague["subject"], name))
+        return answers
 
 
 _TRANSFER_HINTS: Final[dict[str | None, str]] = {
@@ -187,12 +192,12 @@ class OfficeForm(ChoiceForm):
         department, _, region = super().read_fields(posted)["to"].partition(" ")
         return {"to": department, "region": region}
 
-    def describe(self, choice: Any, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
-        return f"{choice['department']} {choice['region']}", translate.pick(choice["name"])
-
     def list_answers(self, file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
         """No office is preselected, because the officer cannot take a transfer back."""
-        offices = super().list_answers(file, translate)
+        offices = [
+            (f"{office['department']} {office['region']}", translate.pick(office["name"]))
+            for office in file.get("other_offices", ())
+        ]
         return [("", translate("work.choose-nothing")), *offices] if offices else []
 
     def fill(self, file: CaseFile, translate: Catalogue, posted: FormData) -> FilledAction:
@@ -598,12 +603,13 @@ def _list_requestable(action: str, file: CaseFile, translate: Catalogue) -> list
     return [("missing", code, names.get(code, code)) for code in given if code not in settled]
 
 
-def _thing_again(named: dict[str, Any], item: dict[str, Any], translate: Catalogue) -> tuple[str, str, str]:
+def _thing_again(named: RequestableAgain, item: dict[str, Any], translate: Catalogue) -> tuple[str, str, str]:
     """Return the checkbox with which staff can request something again that they have requested before. The label
     leaves out the comment that they wrote then."""
-    kind = next(kind for kind in _THINGS if named.get(kind))
-    label = describe_requested({kind: named[kind]}, item, translate)
-    return _THINGS[kind], named[kind], translate("work.has-come", name=label) if named["has_come"] else label
+    asked = {"document": named.get("document", ""), "field": named.get("field", ""), "text": named.get("text", "")}
+    kind = next(kind for kind in _THINGS if asked[kind])
+    label = describe_requested({kind: asked[kind]}, item, translate)
+    return _THINGS[kind], asked[kind], translate("work.has-come", name=label) if named["has_come"] else label
 
 
 def _declared(file: CaseFile) -> list[str]:
@@ -651,13 +657,13 @@ def checks_in_words(checks: list[str], translate: Catalogue) -> str:
     return translate("cross-region.checks", checks=names) if checks else ""
 
 
-def _party_name(party: dict[str, Any], translate: Catalogue) -> str:
+def _party_name(party: PaperHolder, translate: Catalogue) -> str:
     if party["code"] == "applicant":
         return translate.word("actor", "citizen")
     return translate.pick(party["name"]) if party["name"] else translate.word("department", party["code"])
 
 
-def _paper(paper: dict[str, Any], names: dict[str, str], translate: Catalogue) -> str:
+def _paper(paper: PassedPaper, names: dict[str, str], translate: Catalogue) -> str:
     name, form = names.get(paper["document"], paper["document"]), translate.word("paper-form", paper["form"])
     copies = translate("cross-region.copies", copies=paper["copies"]) if paper["copies"] > 1 else ""
     return f"{name} ({form}) {copies}".rstrip()

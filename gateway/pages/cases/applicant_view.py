@@ -28,13 +28,11 @@ PARTNER: Final = "partner"
 
 _MIN_STEPS: Final = 2
 
-NO_OFFICE: Final = {"address": None, "phone": None, "hours": None}
-
 
 def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, Any]:
     """Return the data that the applicant's page of a case needs and the page for staff does not. `common` has what both
     pages need."""
-    contacts = file.get("contacts") or {"office": NO_OFFICE, "halls": []}
+    contacts = file["contacts"]
     can_rate = _can_rate(page, file, common)
     shown = Shown(file, common["evidence"], common["documents"], can_rate=can_rate, translate=page.translate)
     newest_first = sorted(file["history"], key=lambda entry: -int(entry["sequence"]))

@@ -15,6 +15,7 @@ from starlette.responses import RedirectResponse, Response, StreamingResponse
 
 from chassis.domain.responses.cases import CaseList, CaseRow, FirstCases
 from chassis.domain.responses.external_cases import ExternalCaseRow
+from chassis.domain.responses.tasks import Todo
 from chassis.formats.spreadsheets.csv_writer import MEDIA_TYPE
 from chassis.formats.xlsx import workbooks
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
@@ -138,7 +139,8 @@ async def _show_by_state(page: Page, ready_page: int) -> Response:
         arguments["relatives"] = relatives
     by_state = company_todos.call_with(memberships, lambda **more: page.call(cases.list_by_state, **arguments, **more))
     own, _ = await asyncio.gather(by_state, page.count_unread())
-    waiting, under_way, done = own["waiting"], own["under_way"], own["done"]
+    waiting: Sequence[Todo] = own["waiting"]
+    under_way, done = own["under_way"], own["done"]
     if page.channel is not KIOSK_CHANNEL:
         waiting = todo_links.one_for_each_case(waiting)
         under_way = todo_links.without(waiting, under_way)
@@ -155,7 +157,7 @@ async def _show_by_state(page: Page, ready_page: int) -> Response:
     )
 
 
-def _group_done(done: FirstCases, waiting: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def _group_done(done: FirstCases, waiting: Sequence[Todo]) -> list[dict[str, Any]]:
     """Leave out the cases that are shown as to-dos. Their joint case stays, because only it has the whole outcome."""
     shown = {todo.get("number") for todo in waiting}
     groups = groups_of(done["items"])

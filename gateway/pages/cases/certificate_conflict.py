@@ -3,11 +3,13 @@ or one that is valid for longer."""
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
+from chassis.domain.responses.open_data import Answer
+from chassis.domain.responses.results import DifferingAnswer
 from gateway.questions.answer_text import answer_in_words
 from gateway.rpc.methods import cases
 from gateway.web.confirm_page import fields_of
@@ -50,7 +52,7 @@ async def ask(page: Page, number: str, posted: FormData, error: InvalidInput) ->
             until=field_error["value"],
             section="/cases",
         )
-    newer: dict[str, Any] | None = await page.call(cases.get_newer_certificate, number)
+    newer = await page.call(cases.get_newer_certificate, number)
     return page.render(
         "cases/newer_certificate.html",
         422,
@@ -58,14 +60,16 @@ async def ask(page: Page, number: str, posted: FormData, error: InvalidInput) ->
         number=number,
         newer=newer,
         kept=hidden_fields,
-        may_replace=(newer or {}).get("may_replace", True),
-        differing=[
-            (page.translate.pick(each["title"]), *(_shown(page, each, side) for side in ("here", "there")))
-            for each in (newer or {}).get("answers", ())
-        ],
+        may_replace=newer is None or newer["may_replace"],
+        differing=[_compare(page, answer) for answer in newer["answers"]] if newer else [],
         section="/cases",
     )
 
 
-def _shown(page: Page, answer: dict[str, Any], side: str) -> str:
-    return "–" if answer[side] is None else answer_in_words(answer | {"value": answer[side]}, page.translate)
+def _compare(page: Page, answer: DifferingAnswer) -> tuple[str, str, str]:
+    def in_words(value: Answer) -> str:
+        if value is None:
+            return "–"
+        return answer_in_words({"value": value, "format": answer["format"], "labels": answer["labels"]}, page.translate)
+
+    return page.translate.pick(answer["title"]), in_words(answer["here"]), in_words(answer["there"])

@@ -20,7 +20,7 @@ Memberships = Sequence[Mapping[str, Any]]
 class CompanyTodos:
     """`rows` are the most urgent of `count` cases. Each is `named` after its company, and has the `membership`."""
 
-    rows: Sequence[dict[str, Any]] = ()
+    rows: Sequence[todo_links.TodoRow] = ()
     count: int = 0
 
 

@@ -33,6 +33,7 @@ from gateway.pages.cases.legal_notes import describe_legal_notes
 from gateway.pages.documents import declarations, evidence, online_forms
 from gateway.pages.documents.attachments import (
     OPEN,
+    EarlierFile,
     are_refused,
     described,
     document_names,
@@ -129,7 +130,7 @@ async def show_page(
         "fault": error,
         "fault_at": error_at,
         "faults": errors,
-        "was_granted": in_words((file["result"] or {}).get("granted", ()), page.translate),
+        "was_granted": in_words(file["result"]["granted"], page.translate) if file["result"] else [],
         "licence": describe_licence(file, page.translate),
         "held_licences": describe_held(file, page.translate),
         "renewal": file.get("renewal"),
@@ -172,7 +173,7 @@ def documents_context(
     page: Page,
     file: CaseFile,
     errors: Mapping[str, str] = MappingProxyType({}),
-    earlier: Mapping[str, list[dict[str, Any]]] = MappingProxyType({}),
+    earlier: Mapping[str, list[EarlierFile]] = MappingProxyType({}),
 ) -> dict[str, Any]:
     case = file["case"]
     is_open = case["status"] in OPEN

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any
 
-from chassis.domain.case_record import Grounds, ListRow, Person, ValueGround
 from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.grounds import Grounds, ListRow, Person, ValueGround
 from gateway.i18n import Catalogue
 from gateway.web.page import Page
 
@@ -63,8 +62,8 @@ def describe_internal_warnings(kinds: Sequence[str], t: Catalogue) -> list[Row]:
 
 
 def describe_for_staff(file: CaseFile, page: Page) -> list[Row]:
-    result: dict[str, Any] = file["result"] or {}
-    if "grounds" not in result:
+    result = file["result"]
+    if result is None or "grounds" not in result:
         return []
     t = page.translate
 

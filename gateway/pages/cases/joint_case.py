@@ -8,6 +8,7 @@ from typing import Any
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_outcome import RESULT_ENDS
+from chassis.domain.responses.joint_cases import WholeJoint
 from chassis.util import clock
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.corrections import FROM_ROW, row_page
@@ -59,14 +60,15 @@ async def _show(page: Page, number: str, status: int = 200, error: str = "") -> 
         result_ends=RESULT_ENDS,
         just_submitted=just_submitted,
         first_by=min(
-            (expected_on(part["due"]) or "" for part in joint["parts"] if (part["due"] or {}).get("on")), default=None
+            (expected_on(part["due"]) or "" for part in joint["parts"] if part["due"] and part["due"]["on"]),
+            default=None,
         ),
         fault=error,
         **_documents(page, joint),
     )
 
 
-def _documents(page: Page, joint: dict[str, Any]) -> dict[str, Any]:
+def _documents(page: Page, joint: WholeJoint) -> dict[str, Any]:
     """Return the documents of a joint case. Each is handed in or declared once for all parts. `cases` only returns them
     to the applicant."""
     found, item = joint.get("documents"), {"documents": joint.get("asked_documents")}

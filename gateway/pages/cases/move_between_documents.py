@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from chassis.formats.errors import FileRefused
 from gateway.files.store import FileStore, in_thread
 from gateway.files.upload_checks import Checker
@@ -15,7 +13,7 @@ from onehall.contracts.actors import Actor
 async def move(rpc: Rpc, store: FileStore, checker: Checker, actor: Actor, file_id: str, document: str) -> None:
     """Move a file to another document of its draft or case, without a new upload. A picture that is too large there is
     made smaller. Raise `FileRefused` if the file does not fit there: then it stays where it is."""
-    file: dict[str, Any] = await rpc.by(actor).call(cases.get_attachment_for, file_id, document)
+    file = await rpc.by(actor).call(cases.get_attachment_for, file_id, document)
     outcome = await checker.check(file)
     if outcome is None:
         raise FileRefused("unscanned")

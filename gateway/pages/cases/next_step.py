@@ -206,7 +206,8 @@ def _consent(shown: Shown) -> NextStep | None:
 
 
 def _renew(shown: Shown) -> NextStep | None:
-    renewal = (shown.file.get("result") or {}).get("renewal")
+    result = shown.file.get("result")
+    renewal = result.get("renewal") if result else None
     if renewal is None or renewal.get("is_renewal_pending"):
         return None
     text = shown.translate("licence.ends-soon", day=shown.translate.day(renewal["valid_until"]))

@@ -10,7 +10,6 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
-from gateway.pages.cases.applicant_view import NO_OFFICE
 from gateway.pages.documents.attachments import document_names
 from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage
@@ -38,5 +37,5 @@ async def show_receipt(page: ThisPage, number: str, sequence: Sequence) -> Respo
         papers=[names.get(code, code) for code in seen],
         result_name=file["item"].get("result", {}).get("name"),
         department=status_text.department_of(file, page.translate),
-        office=(file.get("contacts") or {"office": NO_OFFICE})["office"],
+        office=file["contacts"]["office"],
     )

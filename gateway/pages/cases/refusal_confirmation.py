@@ -9,12 +9,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from starlette.datastructures import FormData
 
 from chassis.domain.approval_wording import READS_AS_APPROVAL, reads_as_approval
 from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.casework import OfferedText
 from gateway.i18n import Catalogue
 from gateway.pages.cases import extension_fields, second_officer_panel, withholding
 from gateway.pages.cases.action_forms import REASONED, ExtensionForm, RefusalForm, find_form
@@ -78,7 +78,7 @@ class Refusal:
     fault: str
     ends: Sequence[str]
     button: str
-    texts: Sequence[dict[str, Any]]
+    texts: Sequence[OfferedText]
     fields: Sequence[tuple[str, str]]
     before: str = ""
     question: withholding.Question | None = None

@@ -11,6 +11,7 @@ from starlette.datastructures import FormData
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, MAX_LINE, ResultDraft
+from chassis.domain.responses.results import StatedField
 from gateway.i18n import Catalogue
 from gateway.pages.cases import (
     approval_fields,
@@ -210,7 +211,7 @@ def _list_rows(
     return rows + [Row(":number", translate.pick(title), numbered) for title in draft["numbered"]]
 
 
-def _describe_difference(stated: dict[str, Any], before: Mapping[str, str], translate: Catalogue) -> str:
+def _describe_difference(stated: StatedField, before: Mapping[str, str], translate: Catalogue) -> str:
     name = stated["name"]
     if (
         not before

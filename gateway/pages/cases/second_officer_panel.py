@@ -31,15 +31,17 @@ def is_needed(refusal: NotPermitted) -> bool:
 def needed_for(file: CaseFile) -> Sequence[str]:
     """Return the acts on this case for which the officer needs a colleague. While a request is open, nobody begins
     another one."""
-    shared = file.get("second_officer") or {}
-    return () if shared.get("request") else shared.get("needed_for", ())
+    shared = file.get("second_officer")
+    if shared is None or shared["request"]:
+        return ()
+    return shared["needed_for"]
 
 
 def request_in(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
     """Return the case's open request for a colleague's confirmation, or `None`. `readers` says who will be notified
     of the action, and `ends` what ends for the applicant. The requesting officer has read the same
     sentences."""
-    request: dict[str, Any] | None = (file.get("second_officer") or {}).get("request")
+    request = file["second_officer"]["request"] if "second_officer" in file else None
     if not request:
         return None
     act, reason = request["act"], request["reason"]
@@ -47,4 +49,4 @@ def request_in(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
     ends = [translate(key) for key in _ENDS[act]]
     if act == "reopen":
         ends += describe_restored(file, translate)
-    return request | {"readers": readers, "ends": ends, "is_unreadable": request["note"] == UNREADABLE}
+    return {**request, "readers": readers, "ends": ends, "is_unreadable": request["note"] == UNREADABLE}

@@ -11,6 +11,7 @@ from starlette.datastructures import FormData
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.earlier_cases import EarlierCases
+from chassis.domain.responses.items import NamedItem
 from gateway.auth.channels import WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,
@@ -235,7 +236,7 @@ def _describe_progress(page: Page, file: CaseFile) -> dict[str, Any]:
 def _name_viewer(page: Page, file: CaseFile) -> str | None:
     """An officer who has never opened the worklist has no name yet. The id of their account stands in its place."""
     name = file.get("looked_at_by")
-    if any(officer["subject"] == name for officer in file.get("choices", {}).get("assign", ())):
+    if any(officer["subject"] == name for officer in file.get("assignable", ())):
         return page.translate("work.by-colleague")
     return name
 
@@ -359,7 +360,7 @@ def _list_left_out(
     ]
 
 
-def _lost_basis(file: CaseFile) -> Sequence[dict[str, Any]]:
+def _lost_basis(file: CaseFile) -> Sequence[NamedItem]:
     """Return the other parts of the joint case on which this case depends, if they are no longer approved."""
     parts = file["joint"]["parts"] if file["joint"] else ()
     return [each for part in parts if part["number"] == file["case"]["number"] for each in part["because"]]
@@ -460,7 +461,7 @@ def _typed_in_vain(file: CaseFile, posted: FormData, *, may_approve: bool) -> li
         gone.append("note")
     if not may_approve:
         gone += dict.fromkeys([*approval_fields.names_in(posted), *result_edits.list_edited(posted)])
-    if not (file.get("declaration_check") or {}).get("may_record"):
+    if "declaration_check" not in file or not file["declaration_check"]["may_record"]:
         gone.append("check_note")
     return [text for name in gone if (text := text_in(posted, name))]
 
@@ -491,5 +492,6 @@ def _find_earlier(file: CaseFile) -> EarlierCases | None:
 
 
 def _list_unconfirmed(page: Page, file: CaseFile) -> list[str]:
-    result = file["result"] or {}
-    return describe_unconfirmed(result.get("unconfirmed", ()), page.translate).splitlines()
+    if file["result"] is None:
+        return []
+    return describe_unconfirmed(file["result"].get("unconfirmed", ()), page.translate).splitlines()

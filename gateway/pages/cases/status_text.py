@@ -8,12 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Final, cast
+from typing import Final, NamedTuple
 
 from chassis.domain.case_outcome import GRANTED, CaseOutcome
+from chassis.domain.responses import LanguageText
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView, HistoryEntry
-from chassis.domain.responses.result_paper import COLLECTED, POSTED, READY, PaperState
+from chassis.domain.responses.progress import ProgressView
+from chassis.domain.responses.result_paper import COLLECTED, POSTED, READY, PaperState, ResultPaper
 from chassis.domain.responses.tasks import QUESTION, STEP
 from chassis.domain.withholding import find_withholding
 from gateway.i18n import Catalogue
@@ -122,43 +124,73 @@ def for_applicant(file: CaseFile, translate: Catalogue) -> str:
     )
     return (
         translate("stands.sentences", first=status_sentence, second=then)
-        if (then := _then(case, file["item"].get("day_unit"), translate))
+        if (
+            then := _then(
+                case, file["item"].get("day_unit"), translate, awaits_applicant=case.get("awaits_applicant", False)
+            )
+        )
         else status_sentence
     )
 
 
-def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
-    """Describe the state of a case for readers who are not signed in, and who may not be the applicant. `progress` is
-    the response of `cases.get_progress`."""
-    status = name_outcome(progress)
-    kinds = [task["kind"] for task in progress["tasks"]]
-    if STEP in kinds:
+def for_anybody(progress: ProgressView, translate: Catalogue) -> str:
+    """Describe the state of a case for readers who are not signed in, and who may not be the applicant."""
+    state = _State(
+        progress,
+        progress["department_name"],
+        progress.get("day_unit"),
+        progress.get("result_paper"),
+        lacks_documents=progress.get("lacks_documents", False),
+    )
+    return _describe_state(state, translate)
+
+
+def _describe_state(state: _State, translate: Catalogue) -> str:
+    case = state.case
+    status = name_outcome(case)
+    if any(task["kind"] == STEP for task in case["tasks"]):
         status = "awaits_applicant"
-    elif status == "submitted" and progress.get("lacks_documents"):
+    elif status == "submitted" and state.lacks_documents:
         status = "incomplete"
-    department = translate("stands.the", name=translate.pick(progress["department_name"]))
+    department = translate("stands.the", name=translate.pick(state.department_name))
     status_sentence = translate(f"progress.stands-{status.replace('_', '-')}", department=department)
-    # the response has no type yet. It has the fields of a case that `_then` reads
-    case = cast(CaseView, progress)
-    # leave out the applicant's last day: the page names it below, with what the applicant has to do
-    then = "" if progress["answer_by"] else _then(case, progress.get("day_unit"), translate)
-    if paper := progress.get("result_paper"):
-        then = describe_paper(paper, translate)
+    if state.paper:
+        then = describe_paper(state.paper, translate)
     elif status == "approved":
         then = translate("progress.see-decision")
-    return translate("stands.sentences", first=status_sentence, second=then) if then else status_sentence
+    elif case["answer_by"]:
+        # the page names the applicant's last day below, with what they have to do
+        then = ""
+    else:
+        then = _then(case, state.day_unit, translate, awaits_applicant=state.awaits_applicant)
+    if not then:
+        return status_sentence
+    return translate("stands.sentences", first=status_sentence, second=then)
+
+
+class _State(NamedTuple):
+    """What the sentences for anybody are made of. A case's file has it, and so has its progress."""
+
+    case: CaseView | ProgressView
+    department_name: LanguageText
+    day_unit: str | None
+    paper: ResultPaper | None
+    lacks_documents: bool
+    awaits_applicant: bool = False
 
 
 def for_callers(file: CaseFile, translate: Catalogue) -> str:
     """Describe the state of a case in words that staff can read out to a caller. They say nothing about the applicant,
     because nobody knows who calls. `file` is the response of `cases.get_case_file`."""
-    of_file = {
-        "department_name": file["offices"]["competent"]["name"],
-        "day_unit": file["item"].get("day_unit"),
-        "result_paper": file.get("result_paper"),
-        "lacks_documents": bool(file["documents"]["missing"]),
-    }
-    status_sentence = for_anybody({**file["case"], **of_file}, translate)
+    state = _State(
+        file["case"],
+        file["offices"]["competent"]["name"],
+        file["item"].get("day_unit"),
+        file.get("result_paper"),
+        lacks_documents=bool(file["documents"]["missing"]),
+        awaits_applicant=file["case"].get("awaits_applicant", False),
+    )
+    status_sentence = _describe_state(state, translate)
     if any(task["kind"] == QUESTION for task in file["case"]["tasks"]):
         status_sentence = translate(
             "stands.sentences", first=translate("progress.question-open"), second=status_sentence
@@ -187,13 +219,13 @@ def _reason(history: list[HistoryEntry]) -> str:
     return str((pauses[-1].get("details") or {}).get("reason", "-")) if pauses else "-"
 
 
-def _then(case: CaseView, day_unit: str | None, translate: Catalogue) -> str:
+def _then(case: CaseView | ProgressView, day_unit: str | None, translate: Catalogue, *, awaits_applicant: bool) -> str:
     """Return a sentence that says by when somebody acts. This is the applicant if staff have asked them for something,
     and otherwise the department. Return an empty string if there is no such day."""
     due = case["due"]
     if case["answer_by"]:
         return translate("stands.answer-by", day=translate.last_day(case["answer_by"]))
-    if (case["status"] == "suspended" or case.get("awaits_applicant")) and (due["days_left"] or 0) > 0:
+    if (case["status"] == "suspended" or awaits_applicant) and (due["days_left"] or 0) > 0:
         return translate("stands.after-pause", limit=days_left_in_words(case, day_unit, translate))
     expected = expected_on(due)
     if not expected or case["decision"]:

@@ -3,38 +3,46 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
+from typing import NotRequired
 
 from chassis.domain.responses.cases import FirstCases
-from chassis.domain.responses.tasks import QUESTION
+from chassis.domain.responses.tasks import QUESTION, Todo
 
 
-def with_urls(waiting: Iterable[dict[str, Any]], base: str) -> list[dict[str, Any]]:
-    """Return the things that a person has to do, each with the URL (key `address`) of the page on which they can do
-    it."""
-    return [each | {"address": base + _page_of(each)} for each in waiting]
+class TodoRow(Todo):
+    """A to-do on a page."""
+
+    address: NotRequired[str]
+    """The URL of the page on which the person can do it."""
+    has_question: NotRequired[bool]
+    membership: NotRequired[str]
+    """The id of the membership under which they do it for a company."""
 
 
-def one_for_each_case(waiting: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def with_urls(waiting: Iterable[Todo], base: str) -> list[TodoRow]:
+    return [{**todo, "address": base + _page_of(todo)} for todo in waiting]
+
+
+def one_for_each_case(waiting: Iterable[Todo]) -> list[TodoRow]:
     """Keep the most urgent to-do of each case, which is the first, and note if the case also `has_question`. A
     certificate that is about to expire is rather renewed than collected."""
-    kept: dict[str, dict[str, Any]] = {}
+    kept: dict[str, TodoRow] = {}
     for each in waiting:
         key = each.get("number") or each.get("draft") or f"{each['applicant']} {each['item']}"
         if key not in kept or each["kind"] == "renew":
-            kept[key] = each
+            kept[key] = {**each}
         elif each["kind"] == QUESTION:
-            kept[key] = kept[key] | {"has_question": True}
+            kept[key]["has_question"] = True
     return list(kept.values())
 
 
-def without(waiting: list[dict[str, Any]], listed: FirstCases) -> FirstCases:
+def without(waiting: Iterable[Todo], listed: FirstCases) -> FirstCases:
     """Return a list of cases without those that the page already shows as to-dos."""
     shown = {each.get("number") for each in waiting}
     return {"items": [case for case in listed["items"] if case["number"] not in shown], "has_more": listed["has_more"]}
 
 
-def _page_of(each: dict[str, Any]) -> str:
+def _page_of(each: Todo) -> str:
     match each["kind"]:
         case "correct" | "supply":
             return f"/cases/{each['number']}/correct"

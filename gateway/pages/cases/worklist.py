@@ -15,6 +15,7 @@ from pydantic import Field, TypeAdapter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.worklist import Worklist
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import approval_fields, just_decided, result_edits
 from gateway.pages.cases.action_forms import find_form
@@ -112,14 +113,14 @@ async def _page(page: Page, query: WorklistQuery, status: int = 200) -> Response
     )
 
 
-async def _list(page: Page, shown: str, cursor: str | None, assigned: str | None, sort: str) -> dict[str, Any]:
+async def _list(page: Page, shown: str, cursor: str | None, assigned: str | None, sort: str) -> Worklist:
     officer = page.signed_in
     return await page.call(
         cases.list_work, shown, cursor, PAGE_SIZE, officer.name, assigned or None, officer.username, sort
     )
 
 
-def _filters(work: dict[str, Any], chosen: str) -> list[str]:
+def _filters(work: Worklist, chosen: str) -> list[str]:
     """Return the tabs of the worklist. Only supervisors get a tab for escalated cases, since they look after them;
     these cases are also in everybody's list."""
     counts = work.get("counts", {})
@@ -148,7 +149,7 @@ async def assign(page: ThisPage) -> Response:
     position = {"shown": shown, "assigned": assigned, "cursor": cursor} | ({"sort": FILED} if sort == FILED else {})
     chosen = (None, position) if "all" in posted else (ticked,)
     done = await page.call(cases.assign_cases, to, *chosen)
-    params = {"given": sum(done["given"].values()), "left": len(done["left"])}
+    params: dict[str, str | int | None] = {"given": sum(done["given"].values()), "left": len(done["left"])}
     if "all" in posted:
         # one command assigns a limited number of cases. If there are more, the page shows the rest
         params = {"cursor": done["next"], **params}

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from chassis.domain.responses.cases import CaseRow, WaitingProposal
+from chassis.domain.responses.worklist import DoneRow, WaitingProposal, WorkRow
 from chassis.domain.working_days import WORKING
 from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.web.dates import days_in_words, find_extended_day
@@ -40,7 +41,7 @@ class ProposalCell(NamedTuple):
 
 
 class Row(NamedTuple):
-    case: CaseRow
+    case: WorkRow | DoneRow
     number: str
     tick_label: str
     item: str
@@ -50,25 +51,34 @@ class Row(NamedTuple):
     proposal: ProposalCell | None
 
 
-def rows_of(page: Page, cases: list[CaseRow], *, is_open: bool) -> list[Row]:
+def rows_of(page: Page, cases: Sequence[WorkRow | DoneRow], *, is_open: bool) -> list[Row]:
     """Return the rows. Only lists of open cases have the cells of `Progress`."""
     t, zone = page.translate, page.state.zone
-    return [
-        Row(
-            case,
-            case["number"],
-            t("work.tick", number=case["number"]),
-            t.pick(case["item_name"]),
-            case.get("applicant_label") or t("filed-by.not-recorded"),
-            t.date_of(case["submitted_at"], zone),
-            _progress(page, case) if is_open else None,
-            None if is_open else _describe_proposal(page, case),
+    rows = []
+    for case in cases:
+        applicant = progress = proposal = None
+        if "event" not in case:
+            applicant = case.get("applicant_label")
+            if is_open:
+                progress = _progress(page, case)
+            else:
+                proposal = _describe_proposal(page, case)
+        rows.append(
+            Row(
+                case,
+                case["number"],
+                t("work.tick", number=case["number"]),
+                t.pick(case["item_name"]),
+                applicant or t("filed-by.not-recorded"),
+                t.date_of(case["submitted_at"], zone),
+                progress,
+                proposal,
+            )
         )
-        for case in cases
-    ]
+    return rows
 
 
-def _describe_proposal(page: Page, case: CaseRow) -> ProposalCell | None:
+def _describe_proposal(page: Page, case: WorkRow) -> ProposalCell | None:
     if "proposal" not in case:
         return None
     proposal = case["proposal"]
@@ -81,7 +91,7 @@ def _ask_to_act(page: Page, proposal: WaitingProposal) -> Badge:
     return Badge(page.translate(f"work.for-{proposal['waits_for']}"), "orange")
 
 
-def _progress(page: Page, case: CaseRow) -> Progress:
+def _progress(page: Page, case: WorkRow) -> Progress:
     news = _list_news(page, case)
     badges = news + _list_notes(page, case)
     if not badges:
@@ -89,7 +99,7 @@ def _progress(page: Page, case: CaseRow) -> Progress:
     return Progress(*_time_left(page, case), badges, _officer(page, case), has_come_back=bool(news))
 
 
-def _time_left(page: Page, case: CaseRow) -> tuple[str, str]:
+def _time_left(page: Page, case: WorkRow) -> tuple[str, str]:
     t = page.translate
     if appointment := case.get("appointment_on"):
         return t("under-way.appointment", day=t.day(appointment)), ""
@@ -109,7 +119,7 @@ def _time_left(page: Page, case: CaseRow) -> tuple[str, str]:
     return (t("work.due-today"), "now") if days <= 0 else (days_in_words(days, WORKING, t), "running")
 
 
-def _list_news(page: Page, case: CaseRow) -> list[Badge]:
+def _list_news(page: Page, case: WorkRow) -> list[Badge]:
     """Return what has come back from the applicant, a reviewer or a signer since an officer worked on the case."""
     news = []
     if case.get("has_new_correction"):
@@ -121,7 +131,7 @@ def _list_news(page: Page, case: CaseRow) -> list[Badge]:
     return news
 
 
-def _list_notes(page: Page, case: CaseRow) -> list[Badge]:
+def _list_notes(page: Page, case: WorkRow) -> list[Badge]:
     t = page.translate
     notes = []
     if "proposal" in case:
@@ -139,18 +149,18 @@ def _list_notes(page: Page, case: CaseRow) -> list[Badge]:
     return notes
 
 
-def _describe_status(page: Page, case: CaseRow) -> Badge:
+def _describe_status(page: Page, case: WorkRow) -> Badge:
     status = case["status"]
     if status == "submitted" and (reasons := describe_reasons(case.get("referral_reasons", ()), {}, page.translate)):
         return Badge(reasons[0], "yellow")
     return Badge(page.translate.office_word("status", status), "grey" if _is_waiting(case) else _COLOURS[status])
 
 
-def _is_waiting(case: CaseRow) -> bool:
+def _is_waiting(case: WorkRow) -> bool:
     return case["status"] not in _COLOURS or bool(case.get("awaits_applicant"))
 
 
-def _officer(page: Page, case: CaseRow) -> str:
+def _officer(page: Page, case: WorkRow) -> str:
     if office := case.get("helping_office"):
         return page.translate("work.with-office", office=page.translate.pick(office["name"]))
     assigned = case.get("assigned", "nobody")

@@ -141,7 +141,7 @@ async def _handle_button(page: Page, number: str, action: str, posted: FormData,
     if result_file.is_too_late(page):
         file = await read_file(page, number)
         # an approval without a file is a colleague's, and not the first press of this button
-        repeated = action if (file["result"] or {}).get("has_file") else ""
+        repeated = action if file["result"] and file["result"].get("has_file") else ""
         return await _show_changed(page, file, repeated, posted, 409)
     if result_file.REMOVE in posted:
         return await _remove_result_file(page, number, posted)

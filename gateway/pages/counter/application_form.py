@@ -20,7 +20,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import for_whom as for_whom_fields
-from chassis.domain.responses.cases import CaseView
+from chassis.domain.responses.cases import CaseView, RepeatView
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.http.lazy_routes import Router
@@ -291,13 +291,12 @@ async def _check_before_filing(
     return _page(page, opened, form, ticks, status=status, at=errors, repeats=repeats, is_other_person=is_other_person)
 
 
-async def _repeats(page: Page, draft: str, item: dict[str, Any], form: FilledForm) -> Sequence[dict[str, Any]]:
+async def _repeats(page: Page, draft: str, item: dict[str, Any], form: FilledForm) -> Sequence[RepeatView]:
     """Return other cases with the same answers, if the item has answers that may be used only once (`counts_once`). The
     clerk sees these cases before filing, because the same button may also accept the case."""
     if not item.get("counts_once"):
         return ()
-    found: list[dict[str, Any]] = await page.call(cases.get_repeats, item["code"], form.content, draft)
-    return found
+    return await page.call(cases.get_repeats, item["code"], form.content, draft)
 
 
 async def _save(page: Page, draft: str, item: dict[str, Any], posted: FormData) -> int | None:
@@ -389,7 +388,7 @@ def _page(
     status: int = OK,
     at: Mapping[str, str] = MappingProxyType({}),
     message: str = "",
-    repeats: Sequence[dict[str, Any]] = (),
+    repeats: Sequence[RepeatView] = (),
     is_other_person: bool = False,
 ) -> Response:
     """Respond with the page of the form. `at` says what is wrong with documents, by their codes. `repeats` are other

@@ -11,7 +11,6 @@ from chassis.domain.responses.case_file import CaseFile
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.cases import action_forms, status_text
-from gateway.pages.cases.applicant_view import NO_OFFICE
 from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import document_names
@@ -39,7 +38,7 @@ _ENDING_ACCEPTANCE: Final = ("case.not-accepted", "case.lapsed")
 async def show_receipt(page: ThisPage, number: str) -> Response:
     file = await page.call(cases.get_case_file, number)
     page.reword(find_wording(file))
-    contacts = file.get("contacts") or {"office": NO_OFFICE, "halls": []}
+    contacts = file["contacts"]
     code = code_of(page, file["case"])
     title = _title_of(file)
     return page.render(

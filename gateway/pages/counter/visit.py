@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.my_cases import PaperAtCounter
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.http.lazy_routes import Router
@@ -43,7 +44,6 @@ START: Final = f"{VISIT_CHANNEL.base}/"
 BOOKED: Final = "booked"
 """The query parameter with the code of the service that the visitor has booked."""
 
-BEGUN: Final = "draft"
 DELIVER: Final = "deliver"
 ACCEPT: Final = "accept"
 CONFIRM: Final = "finish_step"
@@ -149,7 +149,7 @@ async def _show(page: Page, filters: SearchFilters | None = None, *, status: int
         records=records,
         is_booked=bool(booked),
         # a draft is continued, no matter who has begun it
-        begun={each["item"]: each["draft"] for each in todos if each["next"] == BEGUN},
+        begun={each["item"]: each["draft"] for each in todos if "draft" in each},
         filters=filters if found else None,
         next_cursor=found["next"] if found else None,
         done=done if done in (DELIVER, *TAKE, CONFIRM, FAMILY, UNDO) else "",
@@ -159,7 +159,7 @@ async def _show(page: Page, filters: SearchFilters | None = None, *, status: int
     )
 
 
-def _name_requested(translate: Catalogue, paper: dict[str, Any]) -> str:
+def _name_requested(translate: Catalogue, paper: PaperAtCounter) -> str:
     missing = {"label": paper["name"], "reason": paper["reason"], "text": paper["text"] or ""}
     return describe_requested(missing, {}, translate)
 

@@ -7,13 +7,14 @@ import re
 import uuid
 from itertools import groupby
 from operator import itemgetter
-from typing import Annotated, Any, Final
+from typing import Annotated, Final
 from uuid import UUID
 
 from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.casework import StandardText
 from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES, choose_language
 from gateway.rpc.catalogue_cache import ItemSearch
@@ -134,7 +135,7 @@ async def remove(page: ThisPage, text: UUID) -> Response:
     return RedirectResponse(f"{HERE}?done=removed", 303)
 
 
-def _confirm_removal(page: Page, text: dict[str, Any]) -> Response:
+def _confirm_removal(page: Page, text: StandardText) -> Response:
     translated = text["texts"][choose_language(text["texts"], page.translate)]
     return render_confirmation(
         page,
@@ -191,7 +192,7 @@ async def _form(
     )
 
 
-def _typed_of(text: dict[str, Any]) -> dict[str, str]:
+def _typed_of(text: StandardText) -> dict[str, str]:
     """Return a saved standard text as values for the fields of the form."""
     values = {f"{part}-{tag}": parts[part] for tag, parts in text["texts"].items() for part in PARTS}
     return dict.fromkeys(FIELDS, "") | values | {"item": text["item"] or "", "used_for": text["used_for"] or ""}

@@ -12,7 +12,7 @@ from urllib.parse import urlencode
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.documents import AttachmentView, DocumentsView, DocumentView
+from chassis.domain.responses.documents import AttachmentView, DocumentsView, DocumentView, StoredAttachment
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.http.lazy_routes import Router
@@ -60,13 +60,19 @@ GONE: Final = "gone"
 """The code of the error if a file was uploaded for a draft that no longer exists."""
 
 
+class EarlierFile(StoredAttachment):
+    """A file of an earlier case that can be handed in again."""
+
+    day: str
+
+
 def described(
     item: dict[str, Any],
     found: DocumentsView,
     page: Page,
     also: Collection[str] = (),
     errors: Mapping[str, str] = MappingProxyType({}),
-    earlier: Mapping[str, list[dict[str, Any]]] = MappingProxyType({}),
+    earlier: Mapping[str, list[EarlierFile]] = MappingProxyType({}),
     answers: Mapping[str, Any] = MappingProxyType({}),
 ) -> list[dict[str, Any]]:
     """Return the documents of a draft or case as the page shows them: those that the applicant has to bring, and those
@@ -132,7 +138,7 @@ def described(
     return shown
 
 
-def count_handed_in(files: Iterable[Mapping[str, Any]]) -> int:
+def count_handed_in(files: Iterable[AttachmentView]) -> int:
     """Return how many of a document's files are complete, and were not rejected by staff."""
     return sum(file["status"] in HANDED_IN and not file.get("is_rejected") for file in files)
 
@@ -291,15 +297,16 @@ async def _save_upload(page: Page, form: FileForm, target: dict[str, str], docum
     return {"attached": "1"}
 
 
-async def earlier_files(page: Page, target: dict[str, str], found: DocumentsView) -> dict[str, list[dict[str, Any]]]:
+async def earlier_files(page: Page, target: dict[str, str], found: DocumentsView) -> dict[str, list[EarlierFile]]:
     """Return files from the person's earlier cases that they can hand in again, by the codes of the documents. Return
     nothing if no document is missing. `found` is the same as for `described`."""
     if not page.channel.is_own_device or all(each["files"] for each in found["asked"]):
         return {}
-    earlier: dict[str, list[dict[str, Any]]] = await page.call(cases.list_earlier_files, target)
-    zone = page.state.zone
-    for file in (file for files in earlier.values() for file in files):
-        file["day"] = datetime.fromisoformat(file["created_at"]).astimezone(zone).date().isoformat()
+    earlier: dict[str, list[EarlierFile]] = {}
+    for document, files in (await page.call(cases.list_earlier_files, target)).items():
+        for file in files:
+            day = datetime.fromisoformat(file["created_at"]).astimezone(page.state.zone).date()
+            earlier.setdefault(document, []).append({**file, "day": day.isoformat()})
     return earlier
 
 
@@ -324,7 +331,7 @@ async def hand_in_earlier(page: Page, target: dict[str, str], document: str) -> 
             page.upload_results = [*page.upload_results, {"attached": "1"}]
 
 
-def _is_copy(there: dict[str, Any], file: dict[str, Any]) -> bool:
+def _is_copy(there: AttachmentView, file: AttachmentView) -> bool:
     """Return whether copying an earlier file is needless. This is so if the document's file `there` is handed in, or is
     a copy that is still being made. The button for copying is only shown while the document has no file, so it must
     have been pressed twice."""

@@ -13,8 +13,19 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
-from chassis.domain.responses.cases import HistoryEntry
-from chassis.domain.responses.documents import ChoiceView, DocumentsView, Way
+from chassis.domain.responses.cases import PartEntry
+from chassis.domain.responses.documents import DocumentsView
+from chassis.domain.responses.evidence import (
+    ChoiceView,
+    EvidenceSource,
+    EvidenceView,
+    FieldLabels,
+    ListedRequest,
+    OwnEvidence,
+    Way,
+)
+from chassis.domain.responses.items import NamedItem
+from chassis.domain.responses.joint_cases import WholeJoint
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.documents import evidence_comparison, records
@@ -122,7 +133,7 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
     return shown
 
 
-def is_disputable(evidence: Mapping[str, Any]) -> bool:
+def is_disputable(evidence: EvidenceView) -> bool:
     return evidence["status"] in ("provided", "used") and bool(evidence["fields"] or evidence.get("record"))
 
 
@@ -150,7 +161,7 @@ def describe_choices(choices: Iterable[ChoiceView], item: Mapping[str, Any], tra
             is_best=choice["is_best"],
             label=translate(f"offer.by-{choice['way']}"),
             detail=_describe_detail(choice, translate),
-            facts=list_contents({**choice, "document": ""}, item, translate),
+            facts=list_contents(choice, item, translate),
             is_listed=choice.get("is_listed", False),
         )
         for choice in choices
@@ -199,7 +210,7 @@ def _present_documents(documents: DocumentsView) -> set[str]:
     return handed_in | set(documents["seen"])
 
 
-def _left_unused(history: Iterable[HistoryEntry]) -> dict[str, str]:
+def _left_unused(history: Iterable[PartEntry]) -> dict[str, str]:
     """Return the consents that the platform cannot use: each document, with the reason. They are found in the history
     of the case.
 
@@ -217,7 +228,7 @@ def _left_unused(history: Iterable[HistoryEntry]) -> dict[str, str]:
     return unused
 
 
-def unused_in_parts(joint: dict[str, Any], translate: Catalogue) -> list[dict[str, str]]:
+def unused_in_parts(joint: WholeJoint, translate: Catalogue) -> list[dict[str, str]]:
     """Return the consents that cannot be used in the open parts of a joint case, with the reasons in words. `number` is
     the case number of the part."""
     names = {each["code"]: each["name"] for each in joint["asked_documents"]}
@@ -278,41 +289,42 @@ def consents_in(posted: FormData) -> list[str]:
     return list(dict.fromkeys(str(code)[:64] for code in posted.getlist(CONSENTS)))[:MAX_CONSENTS]
 
 
-def source_of(evidence: Mapping[str, Any], translate: Catalogue) -> str:
+def source_of(evidence: EvidenceSource | ChoiceView, translate: Catalogue) -> str:
     name = translate.pick(evidence["source_name"])
     return name or translate.word("department", evidence["source"])
 
 
-def due_on(evidence: dict[str, Any], page: Page) -> str | None:
+def due_on(evidence: EvidenceView | ListedRequest, page: Page) -> str | None:
     return last_day(evidence["due_at"], page.state.zone) if evidence["due_at"] else None
 
 
-def key_label(name: str, labels: dict[str, Any], translate: Catalogue) -> str:
+def key_label(name: str, labels: FieldLabels, translate: Catalogue) -> str:
     """Return the label of a field in the evidence, or of an answer by which the issuer finds the evidence."""
     if name in labels:
         return translate.pick(labels[name]["title"])
     return translate.word("evidence", f"key-{name}").removeprefix("key-")
 
 
-def format_value(name: str, value: Any, labels: dict[str, Any], translate: Catalogue) -> str:
+def format_value(name: str, value: Any, labels: FieldLabels, translate: Catalogue) -> str:
     if isinstance(value, bool):
         return translate("form.yes" if value else "form.no")
     if isinstance(value, str) and is_day(value):
         return translate.day(value)
     posted = as_posted(value)
-    words = labels.get(name, {}).get("values", {})
+    words = labels[name]["values"] if name in labels else {}
     parts = posted if isinstance(posted, list) else [posted]
     return ", ".join(translate.pick(words.get(part)) or part for part in map(str, parts))
 
 
 def contents_of(
-    evidence: dict[str, Any], item: Mapping[str, Any], translate: Catalogue, *, masked: bool
+    evidence: EvidenceView | ChoiceView, item: Mapping[str, Any], translate: Catalogue, *, masked: bool
 ) -> list[tuple[str, str]]:
     """Return the contents of the evidence, in the order of its labels. Applicants see their own ID numbers masked.
     Staff see them in full, because they decide by them."""
     labels = evidence["labels"]
     order = {name: at for at, name in enumerate(labels)}
-    identifying = evidence_comparison.find_identifying(item, evidence["document"]).values()
+    document = evidence["document"] if "document" in evidence else ""
+    identifying = evidence_comparison.find_identifying(item, document).values()
     contents = []
     for name in sorted(evidence["fields"], key=lambda each: order.get(each, len(order))):
         value = format_value(name, evidence["fields"][name], labels, translate)
@@ -321,11 +333,13 @@ def contents_of(
     return contents
 
 
-def list_contents(document: dict[str, Any], item: Mapping[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
+def list_contents(
+    document: EvidenceView | ChoiceView, item: Mapping[str, Any], translate: Catalogue
+) -> list[tuple[str, str]]:
     """Return what the applicant reads of evidence or of a choice, with its last day."""
     contents = contents_of(document, item, translate, masked=True)
-    if document.get("valid_until"):
-        contents.append((translate("offer.valid-until"), translate.day(document["valid_until"])))
+    if last := document.get("valid_until"):
+        contents.append((translate("offer.valid-until"), translate.day(last)))
     return contents
 
 
@@ -339,7 +353,7 @@ def titles_of(fields: list[str], item: dict[str, Any], translate: Catalogue) -> 
     return _listed([translate.pick(properties.get(field, {}).get("x-title")) or field for field in fields], translate)
 
 
-def names_of(items: Iterable[dict[str, Any]], translate: Catalogue) -> str:
+def names_of(items: Iterable[NamedItem], translate: Catalogue) -> str:
     return _listed([translate.pick(each["item_name"]) for each in items], translate)
 
 
@@ -430,10 +444,12 @@ async def show_own_evidence(
     return page.render("documents/evidence_own.html", rows=rows, next=found["next"], flash=shown)
 
 
-def _until(evidence: dict[str, Any], page: Page) -> str | None:
+def _until(evidence: OwnEvidence, page: Page) -> str | None:
     """Return the last whole day on which a consent is valid. Return `None` if the consent can no longer be
     withdrawn."""
-    return last_day(evidence["consented_until"], page.state.zone) if "withdraw" in evidence["may"] else None
+    if "withdraw" not in evidence["may"] or evidence["consented_until"] is None:
+        return None
+    return last_day(evidence["consented_until"], page.state.zone)
 
 
 @own.post("/{number:code}/{document:code}")

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Literal
 
+from chassis.domain.responses.evidence import CaseEvidence, ComparedField, DraftEvidence
 from gateway.i18n import Catalogue
 from gateway.web.masking import is_identifier, mask
 
@@ -17,7 +18,7 @@ def find_identifying(item: Mapping[str, Any], document: str) -> dict[str, str]:
 
 
 def described(
-    evidence: dict[str, Any], item: Mapping[str, Any], translate: Catalogue, *, masked: bool
+    evidence: CaseEvidence | DraftEvidence, item: Mapping[str, Any], translate: Catalogue, *, masked: bool
 ) -> dict[str, Any] | None:
     """Return the comparison as the page shows it, or `None` if nothing was compared. Applicants see their own ID
     numbers masked, as in the preview of the form."""
@@ -39,7 +40,12 @@ def described(
 
 
 def _value(
-    field: dict[str, Any], questions: Mapping[str, Any], side: str, translate: Catalogue, *, masked: bool
+    field: ComparedField,
+    questions: Mapping[str, Any],
+    side: Literal["said", "found"],
+    translate: Catalogue,
+    *,
+    masked: bool,
 ) -> str:
     value = field[side]
     if value is None:

@@ -10,6 +10,7 @@ from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.evidence import EvidenceRequest
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.documents.evidence import due_on, key_label
@@ -69,13 +70,13 @@ async def answer_request(page: ThisPage, request: str) -> Response:
     return RedirectResponse(f"{PAGE}?told=answered", 303)
 
 
-def _page(page: Page, found: dict[str, Any], form: FilledForm, status: int = 200) -> Response:
+def _page(page: Page, found: EvidenceRequest, form: FilledForm, status: int = 200) -> Response:
     labels = found["labels"]
     return page.render(
         "documents/evidence_request.html",
         status,
         {"Cache-Control": "no-store"},
-        request=found | {"due_on": due_on(found, page)},
+        request={**found, "due_on": due_on(found, page)},
         found_by=[(key_label(name, labels, page.translate), value) for name, value in found["keys"].items()],
         form=form,
         is_waiting=status != 409 and found["status"] in WAITING,
@@ -84,7 +85,7 @@ def _page(page: Page, found: dict[str, Any], form: FilledForm, status: int = 200
     )
 
 
-def _form(found: dict[str, Any], posted: FormData | None, translate: Catalogue) -> FilledForm:
+def _form(found: EvidenceRequest, posted: FormData | None, translate: Catalogue) -> FilledForm:
     """Return the form with which an officer answers a request for evidence. If the catalogue describes the contents of
     the document, the form has a field for each."""
     typed: FormData | dict[str, str] = posted if posted is not None else {}

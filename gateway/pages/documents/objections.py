@@ -8,7 +8,8 @@ from typing import Final
 
 from starlette.responses import Response
 
-from chassis.domain.responses.objections import MAX_NOTE, Disputable
+from chassis.domain.responses.evidence import Disputable
+from chassis.domain.responses.objections import MAX_NOTE
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.documents.evidence import format_value

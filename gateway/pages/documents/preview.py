@@ -3,10 +3,11 @@ may see it here."""
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
 from starlette.responses import Response
 
+from chassis.domain.responses.documents import StoredAttachment
 from chassis.formats.errors import FileRefused
 from gateway.files import download
 from gateway.files.certificate_photo import report_damage
@@ -68,7 +69,7 @@ async def show_thumbnail(page: ThisPage, file: str) -> Response:
     return await _rendered(page, await _shown(page, file))
 
 
-async def _rendered(page: Page, found: dict[str, Any], sheet: int = 0, width: int = thumbnails.SIDE) -> Response:
+async def _rendered(page: Page, found: StoredAttachment, sheet: int = 0, width: int = thumbnails.SIDE) -> Response:
     """Respond with a picture that is rendered from a file: the page `sheet` of a PDF, or a thumbnail if `sheet` is
     0."""
     store = page.state.files.store
@@ -88,8 +89,8 @@ async def _rendered(page: Page, found: dict[str, Any], sheet: int = 0, width: in
     return Response(picture, headers=download.headers_of_picture(pdf_page_images.MEDIA_TYPE) | _NO_STORE)
 
 
-async def _shown(page: Page, file: str) -> dict[str, Any]:
-    found: dict[str, Any] = await page.call(cases.get_attachment, file)
+async def _shown(page: Page, file: str) -> StoredAttachment:
+    found = await page.call(cases.get_attachment, file)
     if found["media_type"] not in (*_PICTURES, MEDIA_TYPES[PDF]):
         raise NotFound("page", file)
     return found

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
 
-from chassis.domain.responses.documents import RecordTerms
+from chassis.domain.responses.evidence import EvidenceView, RecordTerms
 from chassis.domain.responses.records import Record
 from gateway.i18n import Catalogue
 from gateway.questions.record_text import RecordText, describe_record
@@ -28,7 +26,7 @@ def describe_terms(terms: RecordTerms, document: str, source: str, translate: Ca
     return translate("record-copy.terms", document=document, source=source, parts=translate("list.comma").join(parts))
 
 
-def describe_copy(evidence: Mapping[str, Any], translate: Catalogue) -> ShownRecord | None:
+def describe_copy(evidence: EvidenceView, translate: Catalogue) -> ShownRecord | None:
     """Return None unless the evidence is a record that has arrived."""
     if "record" in evidence:
         return ShownRecord(evidence["record"], describe_record(evidence["record"], translate))

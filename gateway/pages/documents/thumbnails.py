@@ -6,8 +6,9 @@ The file is untrusted, so this runs in a sandboxed subprocess.
 from __future__ import annotations
 
 from functools import partial
-from typing import Any, Final
+from typing import Final
 
+from chassis.domain.responses.documents import StoredAttachment
 from chassis.formats import sandbox_runner
 from chassis.formats.images.downscaling import downscale
 from chassis.formats.pdf.rendering import render_part
@@ -21,7 +22,7 @@ high-resolution screens."""
 SUPPORTED_TYPES: Final = (*(MEDIA_TYPES[kind] for kind in PICTURES), MEDIA_TYPES[PDF])
 
 
-async def thumbnail(store: FileStore, file: dict[str, Any]) -> bytes | None:
+async def thumbnail(store: FileStore, file: StoredAttachment) -> bytes | None:
     """Return the thumbnail of a file, or of its first page. `file` is the response of `cases.get_attachment`.
 
     Raise `FileRefused`.

@@ -11,6 +11,7 @@ from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.casework import AnswerChoices
 from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.refusal_confirmation import with_standard_text
@@ -86,7 +87,7 @@ async def _show(
     answer. This does not depend on the URL, since officers write messages, too."""
     message: dict[str, Any] = await page.call(rating.get_message, message_id)
     is_work = "merged" in message
-    choices = await _choices(page, message) if is_work else {"texts": (), "departments": ()}
+    choices = await _choices(page, message) if is_work else AnswerChoices(texts=[], departments=[])
     typed = {name: text_in(posted, name) if posted else "" for name in TYPED}
     if posted:
         typed["note"] = with_standard_text(posted, "note")
@@ -106,16 +107,15 @@ async def _show(
     )
 
 
-async def _choices(page: Page, message: Mapping[str, Any]) -> dict[str, Any]:
+async def _choices(page: Page, message: Mapping[str, Any]) -> AnswerChoices:
     """Return the standard texts with which an officer can answer a message, and the departments to which they can
     forward it."""
     if not {"answer", "hand_on"}.intersection(message["actions"]):
-        return {"texts": (), "departments": ()}
+        return AnswerChoices(texts=[], departments=[])
     # the text is the only sign of the writer's language: a text with any Chinese characters is from a reader of Chinese
     written = " ".join(entry["text"] or "" for entry in message["history"] if entry["role"] == "citizen")
     writer = "en" if _LATIN.search(written) and not _HAN.search(written) else None
-    choices: dict[str, Any] = await page.call(cases.get_answer_choices, page.translate.language, writer)
-    return choices
+    return await page.call(cases.get_answer_choices, page.translate.language, writer)
 
 
 def _offices(page: Page, message: Mapping[str, Any], departments: Sequence[Mapping[str, Any]]) -> list[tuple[str, str]]:

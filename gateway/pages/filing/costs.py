@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any, Final
+from typing import Final
 
 from starlette.datastructures import FormData
 
 from chassis.domain.responses.drafts import DraftFile
+from chassis.domain.responses.items import Cost, Fee
 from gateway.i18n import Catalogue
 from gateway.web.fee_text import amount_in_words, fee_in_words
 from gateway.web.page import text_in
@@ -60,21 +61,21 @@ def have_changed(found: DraftFile, posted: FormData) -> bool:
     return text_in(posted, SHOWN) != _codes(paid)
 
 
-def _codes(paid: Iterable[Mapping[str, Any]]) -> str:
+def _codes(paid: Iterable[Cost]) -> str:
     return " ".join(each["item"] for each in paid) or "-"
 
 
-def _is_free(fee: Mapping[str, Any] | None) -> bool:
+def _is_free(fee: Fee | None) -> bool:
     return fee is not None and "amount" in fee and not Decimal(fee["amount"])
 
 
-def _in_words(cost: Mapping[str, Any], translate: Catalogue) -> str:
+def _in_words(cost: Cost, translate: Catalogue) -> str:
     if cost["fee"]:
         return fee_in_words(cost["fee"], translate)
     return translate.pick(cost.get("fee_note")) or translate("costs.unknown")
 
 
-def _sum(fees: Sequence[Mapping[str, Any] | None], translate: Catalogue) -> str:
+def _sum(fees: Sequence[Fee | None], translate: Catalogue) -> str:
     """Return the sum of the fees in words, separately for each period that they are paid for. Return an empty string if
     a fee names no period, or if no fee is known."""
     sums: dict[str, Decimal] = {}

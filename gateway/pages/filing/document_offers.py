@@ -12,8 +12,9 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.responses.documents import BY_UPLOAD, DocumentsView, OfferView
+from chassis.domain.responses.documents import DocumentsView
 from chassis.domain.responses.drafts import DraftFile
+from chassis.domain.responses.evidence import BY_UPLOAD, OfferView
 from chassis.domain.responses.objections import ObjectionView
 from gateway.pages.documents import online_forms
 from gateway.pages.documents.attachments import HANDED_IN
@@ -152,7 +153,7 @@ def describe_offers(page: Page, found: DraftFile, errors: Mapping[str, str] | No
             if (page.acting or page.signed_in).is_verified is False and not page.actor.is_company:
                 shown.needs_identity |= any(choice.way != "certificate" for choice in choices)
                 choices = [choice for choice in choices if choice.way == "certificate"]
-            status = (offer["evidence"] or {}).get("status", "")
+            status = offer["evidence"]["status"] if offer["evidence"] else ""
             if choices or status:
                 is_extra = document.source != "applicant"
                 shown.offered[document.code] = Offered(document.code, name, status, choices, is_extra, entries)
@@ -179,7 +180,8 @@ def _count(view: DocumentsView, shown: DocumentOffers) -> Tally:
 
 
 def _describe_settled(page: Page, item: Mapping[str, Any], name: str, offer: OfferView) -> Spared:
-    evidence = offer["evidence"] or {}
+    evidence = offer["evidence"]
+    assert evidence is not None  # noqa: S101 - only evidence settles an offer
     if record := describe_copy(evidence, page.translate):
         reason = page.translate("record-copy.settled", source=source_of(evidence, page.translate))
         return Spared(offer["document"], name, reason, undo=f"{offer['document']}:{BY_UPLOAD}", record=record)

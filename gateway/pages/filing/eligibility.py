@@ -10,8 +10,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from chassis.domain.responses.documents import OfferView
-from chassis.domain.responses.drafts import DraftRow
+from chassis.domain.responses.drafts import ConditionQuestion, DraftRow, ExistingApplication, Hindrance, KnownAnswers
+from chassis.domain.responses.evidence import FetchableDocument, OfferView
 from gateway.pages.forms import for_whom
 from gateway.pages.forms.fields import Field, build_field
 from gateway.rpc.methods import cases
@@ -34,13 +34,12 @@ class Start:
     item: dict[str, Any]
     drafts: list[DraftRow]
     questions: tuple[Field, ...]
-    hindrances: tuple[dict[str, Any], ...]
+    hindrances: tuple[Hindrance, ...]
     answers: dict[str, str]
-    known: dict[str, Any]
-    """What is known about the person, as returned by `cases.get_known_answers`."""
-    registers: tuple[dict[str, Any], ...] = ()
+    known: KnownAnswers
+    registers: tuple[FetchableDocument, ...] = ()
     """The documents from registers that can fill in the whole form (`gateway.pages.filing.quick_filing`)."""
-    existing: tuple[dict[str, Any], ...] = ()
+    existing: tuple[ExistingApplication, ...] = ()
     """What the person has of this service already: open applications and valid results."""
     has_id_number: bool = False
     """Whether the account has a confirmed ID number. Without it, registers return nothing."""
@@ -88,7 +87,7 @@ async def get_start(page: Page, code: str, posted: Mapping[str, Any] | None = No
     )
 
 
-def _field(page: Page, item: dict[str, Any], question: dict[str, Any]) -> Field:
+def _field(page: Page, item: dict[str, Any], question: ConditionQuestion) -> Field:
     field = build_field(item, question["field"], question["value"], page.translate, is_asked=True, is_required=True)
     return replace(
         field, show_if={}, show_within={}, source=source_of(page, question["source"]) if question["source"] else ""

@@ -10,8 +10,8 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import for_whom as for_whom_fields
-from chassis.domain.responses.documents import OfferView
-from chassis.domain.responses.drafts import DraftFile, SavedDraft
+from chassis.domain.responses.drafts import DraftFile, ExistingApplication, KnownAnswers, SavedDraft
+from chassis.domain.responses.evidence import OfferView
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.autosave import BEFORE_DRAFT, earlier_version_in, item_of, revision_in, save_draft
 from gateway.pages.filing.document_offers import OFFER, choose_documents
@@ -75,8 +75,8 @@ async def show_questions(page: ThisPage, draft: str, group: str) -> Response:
 def show_first(
     page: Page,
     item: dict[str, Any],
-    known: dict[str, Any],
-    existing: Sequence[dict[str, Any]] = (),
+    known: KnownAnswers,
+    existing: Sequence[ExistingApplication] = (),
     offers: Sequence[OfferView] = (),
 ) -> Response:
     """Show the first questions before there is a draft, so that people who only look around leave no data.
@@ -87,7 +87,7 @@ def show_first(
     chosen = ChosenSituation.of(item, page.request.query_params).answers
     opened = _without_draft(page, item, str(uuid.uuid4()), known["answers"] | chosen)
     opened.draft["sources"] = {name: source for name, source in known["sources"].items() if name not in chosen}
-    opened.found["existing"] = existing
+    opened.found["existing"] = list(existing)
     group = opened.steps[0].rpartition("/")[2]
     form = opened.page_of(group, opened.form)
     return _page(opened, group, form.without_gaps(), is_first=True, offers=offers)

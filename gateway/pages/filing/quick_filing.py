@@ -16,7 +16,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.drafts import SavedDraft
+from chassis.domain.responses.drafts import FilledDraft, SavedDraft
 from gateway.http.lazy_routes import Router
 from gateway.pages.documents.attachments import brought_later, document_names
 from gateway.pages.documents.evidence import source_of, titles_of
@@ -152,9 +152,9 @@ async def begin(page: ThisPage, code: str) -> Response:
     return RedirectResponse(f"{draft_url(page, key)}/confirmation", 303)
 
 
-async def _begin(page: Page, key: str, code: str, *args: Any) -> dict[str, Any]:
+async def _begin(page: Page, key: str, code: str, *args: Any) -> FilledDraft:
     try:
-        begun: dict[str, Any] = await page.call(cases.begin_confirmation, key, code, *args)
+        begun = await page.call(cases.begin_confirmation, key, code, *args)
     except NotFound:
         # the draft of this page was already filed, and the person has come back to the page for another one, such as a
         # second twin

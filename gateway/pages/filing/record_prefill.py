@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from chassis.domain.responses.documents import OfferView
+from chassis.domain.responses.evidence import OfferView
 from gateway.pages.documents.evidence import describe_choices, titles_of
 from gateway.pages.filing.document_offers import Offered
 from gateway.pages.forms.fields import Field

@@ -13,6 +13,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.drafts import DraftFile
+from chassis.domain.responses.evidence import DraftEvidence
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.documents import evidence_comparison
@@ -129,7 +130,7 @@ def _page(
 
 def _described(
     found: DraftFile,
-    register: dict[str, Any],
+    register: DraftEvidence,
     page: Page,
     typed: Mapping[str, str | None],
     errors: Sequence[Fault],
@@ -165,7 +166,7 @@ def _described(
     }
 
 
-def _differing(register: dict[str, Any], item: Mapping[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def _differing(register: DraftEvidence, item: Mapping[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
     """Return those of the register's answers that differ from what the applicant has typed. If the applicant uses the
     register's answers, these replace the typed ones."""
     check = evidence_comparison.described(register, item, translate, masked=True)

@@ -14,7 +14,7 @@ from typing import Any
 
 from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.question_kinds import REPLACED_BY
-from chassis.domain.responses.drafts import DraftConflict
+from chassis.domain.responses.drafts import DraftConflict, Hindrance
 from gateway.i18n import Catalogue
 from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Field, Section, build_field, posted_values, value_of
@@ -292,7 +292,7 @@ class FilledForm:
         """Return the form without the answers to questions that are hidden."""
         return self._with_each(lambda field: field if field.is_asked else replace(field, value=""))
 
-    def without_early_days(self, item: Mapping[str, Any], hindrances: Sequence[Mapping[str, Any]]) -> FilledForm:
+    def without_early_days(self, item: Mapping[str, Any], hindrances: Sequence[Hindrance]) -> FilledForm:
         """Return the form without the errors of dates that only make it too early to apply. This is for items that
         people can apply for some months after a date, such as the day of moving in. The page says from when they can
         apply, and offers a reminder."""

@@ -12,7 +12,7 @@ from fastapi import Depends, HTTPException, Request
 from pydantic import Field, TypeAdapter
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.cases import Overview
+from chassis.domain.responses.my_cases import Overview
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import company_todos, family_todos, todo_links
 from gateway.pages.cases.case_lists import is_staff

@@ -12,6 +12,7 @@ from urllib.parse import urlencode
 from fastapi import Query
 from starlette.responses import Response
 
+from chassis.domain.responses.encounters import CaseEncounters
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.http.lazy_routes import Router
 from gateway.pages.ratings import recent_rating
@@ -99,7 +100,7 @@ async def show_form(page: ThisPage) -> Response:
 
 
 async def _rate(
-    page: Page, shown: dict[str, Any], encounter: str, typed: RatingInput, *, is_at_counter: bool
+    page: Page, shown: CaseEncounters, encounter: str, typed: RatingInput, *, is_at_counter: bool
 ) -> Response:
     if not (encounter.isascii() and encounter.isdecimal()):
         return unavailable_page(page, "rating.unknown", status=404)
@@ -127,7 +128,7 @@ def render_screen(page: Page, **values: Any) -> Response:
 
 def _form(
     page: Page,
-    shown: dict[str, Any],
+    shown: CaseEncounters,
     encounter: dict[str, Any],
     params: dict[str, str],
     typed: RatingInput,

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Annotated, Any, Final
 
 from fastapi import Path, Query
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.encounters import CaseEncounters
 from gateway.http.lazy_routes import Router
 from gateway.pages.ratings import recent_rating
 from gateway.pages.ratings.rating_form import (
@@ -116,13 +118,13 @@ async def _rate(page: Page, number: str, sequence: int | None) -> Response:
     return thank_and_remember(page, key, given, back)
 
 
-async def _get_rated(page: Page, shown: dict[str, Any], encounter: dict[str, Any]) -> dict[str, Any]:
+async def _get_rated(page: Page, shown: CaseEncounters, encounter: Mapping[str, Any]) -> dict[str, Any]:
     """Return the encounter together with its rating."""
     listed: list[dict[str, Any]] = (await page.call(rating.list_encounters, shown))["items"]
     return next(rated for rated in listed if rated["sequence"] == encounter["sequence"])
 
 
-def _respond_to_second(page: Page, shown: dict[str, Any], encounter: dict[str, Any], typed: RatingInput) -> Response:
+def _respond_to_second(page: Page, shown: CaseEncounters, encounter: dict[str, Any], typed: RatingInput) -> Response:
     """Respond to a rating of what is rated already, for example from another tab. If possible, offer it as a change."""
     first = encounter["rating"]
     if first and not typed.is_anonymous and RatingInput.of(first).has_same_words(typed):
@@ -138,7 +140,7 @@ def _can_replace(encounter: dict[str, Any], typed: RatingInput) -> bool:
 
 def _form(
     page: Page,
-    shown: dict[str, Any],
+    shown: CaseEncounters,
     encounter: dict[str, Any],
     typed: RatingInput,
     field_error: Fault | None = None,
@@ -176,7 +178,7 @@ def _form(
     )
 
 
-def _find(encounters: list[dict[str, Any]], sequence: int | None) -> dict[str, Any] | None:
+def _find[Entry: Mapping[str, Any]](encounters: list[Entry], sequence: int | None) -> Entry | None:
     """Return the encounter with this number. Without a number, return the closing of the case, or `None` if the case is
     not closed. Raise `NotFound` if no encounter has the number."""
     if sequence is None:

@@ -144,7 +144,7 @@ def shown_of(file: CaseFile) -> dict[str, Any]:
     return {name: case[name] for name in facts} | township | {"is_by_code": False, "encounters": encounters}
 
 
-def closing_in(encounters: list[dict[str, Any]]) -> dict[str, Any] | None:
+def closing_in[Entry: Mapping[str, Any]](encounters: list[Entry]) -> Entry | None:
     return next((encounter for encounter in encounters if encounter["event"] == CLOSING), None)
 
 

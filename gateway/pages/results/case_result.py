@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.remedies import describe_remedy
+from chassis.domain.responses.results import ResultDetails
 from chassis.util import clock
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.http.lazy_routes import Router
@@ -210,7 +211,7 @@ async def _revoke(page: Page, number: str, reason: str, note: str) -> Response:
     return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
 
 
-def _ask_before_revoking(page: Page, number: str, reason: str, note: str, result: dict[str, Any]) -> Response:
+def _ask_before_revoking(page: Page, number: str, reason: str, note: str, result: ResultDetails) -> Response:
     is_shared = bool(result.get("may_ask_to_revoke"))
     return render_confirmation(
         page,

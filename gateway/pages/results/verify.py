@@ -43,8 +43,8 @@ async def _verify(page: Page, code: str, posted: dict[str, str] | None = None) -
         return _form(page, 429, page.translate("verify.too-many", minutes=minutes))
     except NotFound:
         return _form(page, 404, page.translate("verify.unknown"))
-    if notice := found.get("notice"):
-        return page.render("results/verify_notice.html", headers=_NO_STORE, notice=notice, posted=posted)
+    if "notice" in found:
+        return page.render("results/verify_notice.html", headers=_NO_STORE, notice=found["notice"], posted=posted)
     if proof := found.get("proof"):
         text = describe_record(proof["record"], page.translate) if proof["record"] else None
         period = describe_period(proof["period"], page.translate)

@@ -7,11 +7,13 @@ import asyncio
 import hashlib
 import math
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Final
 
 from starlette.responses import Response
 
+from chassis.domain.responses.printed_results import PrintedResult, ResultDownload, ResultTitle, SealedDownload
 from chassis.domain.responses.records import SealedFile
+from chassis.domain.responses.results import ResultDetails
 from chassis.formats.errors import FileRefused
 from chassis.util.poll_intervals import scaled
 from gateway.files import lost_files
@@ -55,14 +57,13 @@ class SealMissing(Exception):
         self.is_unprintable = is_unprintable
 
 
-async def unprinted_in(result: dict[str, Any]) -> list[str]:
-    """Return the characters of a result (as `cases.get_result` returns it) that no font has. Its document shows their
-    numbers instead."""
+async def unprinted_in(result: ResultDetails) -> list[str]:
+    """Return the characters of a result that no font has. Its document shows their numbers instead."""
     rare = result["rare_characters"]
     return await printer.find_unprinted(rare) if rare else []
 
 
-async def _photo(rpc: Rpc, store: FileStore, printed: dict[str, Any]) -> str | None:
+async def _photo(rpc: Rpc, store: FileStore, printed: PrintedResult) -> str | None:
     """Return the photo on a certificate. Raise `ActionNotAllowed` with `DAMAGED_PHOTO` if it cannot be printed."""
     file = printed.get("photo")
     if not file:
@@ -74,14 +75,13 @@ async def _photo(rpc: Rpc, store: FileStore, printed: dict[str, Any]) -> str | N
         raise ActionNotAllowed("download_result", DAMAGED_PHOTO) from error
 
 
-async def render_result(rpc: Rpc, store: FileStore, printed: dict[str, Any], language: str, base_url: str) -> bytes:
-    """Return the PDF of a result in this language. `printed` is the response of `cases.download_result`. Raise
-    `ActionNotAllowed` if its photo is damaged."""
+async def render_result(rpc: Rpc, store: FileStore, printed: PrintedResult, language: str, base_url: str) -> bytes:
+    """Return the PDF of a result in this language. Raise `ActionNotAllowed` if its photo is damaged."""
     data = template_data(printed, CATALOGUES[language], base_url, await _photo(rpc, store, printed))
     return await printer.render(data, templates.RESULT)
 
 
-async def _sealed(store: FileStore, printed: dict[str, Any]) -> bytes | None:
+async def _sealed(store: FileStore, printed: ResultDownload) -> bytes | None:
     """Return the sealed PDF of a result, or None if there is none in this language."""
     sealed = printed.get("sealed")
     if not sealed or sealed["media_type"] != _PDF:
@@ -93,7 +93,7 @@ async def _sealed(store: FileStore, printed: dict[str, Any]) -> bytes | None:
     return content
 
 
-async def _with_seal(rpc: Rpc, actor: Actor, number: str, printed: dict[str, Any]) -> dict[str, Any]:
+async def _with_seal(rpc: Rpc, actor: Actor, number: str, printed: ResultDownload) -> ResultDownload:
     """Return `printed` with its sealed document, if that comes within `SEAL_WAIT_SECONDS`. `cases.download_result` has
     requested it already."""
     if not printed.get("has_seal") or printed.get("sealed"):
@@ -120,14 +120,15 @@ async def print_out(
     With a seal service, the sealed document is printed, whatever the `language` is. If it does not come in time, raise
     `SealMissing`. Without `needs_seal`, print a copy instead, which says that it has no seal.
     """
-    printed: dict[str, Any] = await rpc.by(actor).call(cases.download_result, number, SEALED_LANGUAGE, None)
+    printed = await rpc.by(actor).call(cases.download_result, number, SEALED_LANGUAGE, None)
     if needs_seal:
         printed = await _with_seal(rpc, actor, number, printed)
     sealed = await _sealed(store, printed)
     if sealed is not None:
         language, document, sheets = SEALED_LANGUAGE, sealed, await pdf_page_images.sheets(sealed)
     elif needs_seal and printed.get("has_seal"):
-        raise SealMissing(is_unprintable=bool(printed.get("sealed")) and printed["sealed"]["media_type"] != _PDF)
+        file = printed.get("sealed")
+        raise SealMissing(is_unprintable=file is not None and file["media_type"] != _PDF)
     else:
         translate = CATALOGUES[language]
         data = template_data(printed, translate, base_url, await _photo(rpc, store, printed))
@@ -155,7 +156,7 @@ async def download(
         # a HEAD only checks the access: a download would count as handing over the result
         await rpc.by(actor).call(cases.get_result, number, purpose)
         return only_headers(media_type=_PDF, headers=printer.HEADERS)
-    printed: dict[str, Any] = await rpc.by(actor).call(cases.download_result, number, language, purpose)
+    printed = await rpc.by(actor).call(cases.download_result, number, language, purpose)
     if actor.channel == "hall" and language == SEALED_LANGUAGE:
         # a clerk prints it for somebody who stands at the counter, and who will not download it again
         printed = await _with_seal(rpc, actor, number, printed)
@@ -171,7 +172,7 @@ async def download_sealed(
     if is_head():
         await rpc.by(actor).call(cases.get_result, number, purpose)
         return only_headers(headers=printer.HEADERS)
-    found: dict[str, Any] = await rpc.by(actor).call(cases.download_sealed_result, number, purpose)
+    found = await rpc.by(actor).call(cases.download_sealed_result, number, purpose)
     sealed = found["sealed"]
     document = await read_sealed(store, sealed)
     return await _record_and_respond(rpc, actor, number, SEALED_LANGUAGE, found, document, sealed["media_type"])
@@ -183,7 +184,13 @@ async def read_sealed(store: FileStore, sealed: SealedFile) -> bytes:
 
 
 async def _record_and_respond(
-    rpc: Rpc, actor: Actor, number: str, language: str, result: dict[str, Any], document: bytes, media_type: str
+    rpc: Rpc,
+    actor: Actor,
+    number: str,
+    language: str,
+    result: ResultDownload | SealedDownload,
+    document: bytes,
+    media_type: str,
 ) -> Response:
     """Record a download, and return the response with the document. It is recorded only now, since making the document
     may fail."""
@@ -196,7 +203,7 @@ async def _record_and_respond(
     return Response(document, media_type=media_type, headers=printer.HEADERS | headers)
 
 
-def file_name(result: dict[str, Any], translate: Catalogue, extension: str) -> str:
+def file_name(result: ResultTitle, translate: Catalogue, extension: str) -> str:
     """Return the file name for a result's document. It says what the document is, and whom it is about. In the
     catalogue, the first field of a result names this person."""
     about = [translate.pick(result["item_name"])] if result["form"] == "decision" else []

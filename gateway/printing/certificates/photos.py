@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import base64
-from typing import Any, Final
+from typing import Final
 
+from chassis.domain.responses.documents import StoredAttachment
 from gateway.files.certificate_photo import printable_jpeg
 from gateway.files.store import FileStore, translate_store_errors
 from onehall.contracts.files import JPEG, MEDIA_TYPES
@@ -14,7 +15,7 @@ _FRAME: Final = 'xmlns="http://www.w3.org/2000/svg" viewBox="0 0 35 45"'
 1180)."""
 
 
-async def as_svg(store: FileStore, file: dict[str, Any]) -> str:
+async def as_svg(store: FileStore, file: StoredAttachment) -> str:
     """Return an uploaded picture as an SVG in the format of an identity photo. `file` is the record of the picture that
     `cases` returns. Raise `FileRefused`."""
     parts = [(name, length) for name, length in file["parts"]]

@@ -7,6 +7,10 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.domain.remedies import describe_remedy
+from chassis.domain.responses.printed_results import PrintedBody, PrintedResult
+from chassis.domain.responses.records import PrintedProof
+from chassis.domain.responses.result_drafts import ResultDraft
+from chassis.domain.responses.results import AnnexView, ResultDetails, StatedField
 from chassis.domain.withholding import find_withholding
 from gateway.i18n import Catalogue
 from gateway.printing.typesetting import qr, script_of
@@ -20,10 +24,9 @@ _UNPRINTED_CHECKS: Final = ("service", "answers")
 
 
 def template_data(
-    printed: dict[str, Any], translate: Catalogue, base_url: str, photo: str | None = None
+    printed: PrintedResult, translate: Catalogue, base_url: str, photo: str | None = None
 ) -> dict[str, Any]:
-    """Return the texts and data that the template `result.typ` prints. `printed` is the response of
-    `cases.download_result`, and `photo` is an SVG."""
+    """Return the texts and data that the template `result.typ` prints. `photo` is an SVG."""
     translate = translate.reworded(printed.get("collection"))
     return {
         **frame_data(printed, _department(printed, translate), translate, base_url),
@@ -33,7 +36,7 @@ def template_data(
     }
 
 
-def describe_body(printed: dict[str, Any], translate: Catalogue) -> dict[str, Any]:
+def describe_body(printed: PrintedBody, translate: Catalogue) -> dict[str, Any]:
     """Return what the document states below its title. A signer reads the same texts before it is issued."""
     department = _department(printed, translate)
     is_decision = printed["form"] == "decision"
@@ -51,7 +54,9 @@ def describe_body(printed: dict[str, Any], translate: Catalogue) -> dict[str, An
     }
 
 
-def frame_data(printed: Mapping[str, Any], department: str, translate: Catalogue, base_url: str) -> dict[str, Any]:
+def frame_data(
+    printed: PrintedResult | PrintedProof, department: str, translate: Catalogue, base_url: str
+) -> dict[str, Any]:
     """Return the heading and the closing of a document that can be verified: a result or a proof."""
     title = translate.pick(printed["name"])
     issued = date.fromisoformat(printed["issued_on"])
@@ -89,7 +94,7 @@ def date_line(printed: Mapping[str, Any], translate: Catalogue) -> str:
     return translate("result.issued-on", day=translate.day(printed["issued_on"]))
 
 
-def describe_validity(printed: Mapping[str, Any], translate: Catalogue) -> str | None:
+def describe_validity(printed: PrintedBody | ResultDraft, translate: Catalogue) -> str | None:
     if not printed["has_validity"]:
         return None
     until = printed["valid_until"]
@@ -101,11 +106,11 @@ def describe_validity(printed: Mapping[str, Any], translate: Catalogue) -> str |
     return translate("result.valid-until", day=translate.day(until)) if until else translate("result.valid-always")
 
 
-def _mark_period(line: str | None, printed: dict[str, Any], translate: Catalogue) -> str | None:
+def _mark_period(line: str | None, printed: PrintedBody, translate: Catalogue) -> str | None:
     return translate("statement.marked", value=line) if line and printed.get("is_period_statement") else line
 
 
-def _rows(printed: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
+def _rows(printed: PrintedBody, translate: Catalogue) -> list[tuple[str, str]]:
     """The line about validity has the first and the last day, so only a time of day needs a row too."""
     days = printed.get("validity_fields", ())
     fields = [field for field in printed["fields"] if field["name"] not in days or field["format"] == "day-time"]
@@ -118,7 +123,7 @@ def _rows(printed: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]
     return rows
 
 
-def describe_annex(printed: Mapping[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def describe_annex(printed: PrintedBody | ResultDraft, translate: Catalogue) -> list[dict[str, Any]]:
     """A wide table is split, and each part repeats the numbers of the rows."""
     tables = []
     for table in printed.get("annex", ()):
@@ -134,46 +139,46 @@ def describe_annex(printed: Mapping[str, Any], translate: Catalogue) -> list[dic
     return tables
 
 
-def _holder_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def _holder_part(printed: PrintedBody, translate: Catalogue) -> list[dict[str, Any]]:
     if printed.get("person") is None:
         return []
     return [{"title": translate("result.holder"), "lines": [translate("result.held-by-person")]}]
 
 
-def _department(printed: dict[str, Any], translate: Catalogue) -> str:
+def _department(printed: PrintedBody, translate: Catalogue) -> str:
     return translate.pick(printed["department_name"]) or translate.word("department", printed["department"])
 
 
-def _opening(printed: dict[str, Any], translate: Catalogue, department: str) -> str:
+def _opening(printed: PrintedBody, translate: Catalogue, department: str) -> str:
     if outcome := describe_withholding(printed, translate):
         return translate("withholding.opening", department=department, outcome=outcome)
     kind = printed["form"] if printed["form"] == "certificate" else printed["decision"]
     return translate(f"result.opening-{kind}", department=department, item=translate.pick(printed["item_name"]))
 
 
-def describe_withholding(printed: Mapping[str, Any], translate: Catalogue) -> str:
+def describe_withholding(printed: PrintedBody | ResultDetails, translate: Catalogue) -> str:
     """Return what a reply to a request for government information decides. It is empty for other results."""
     withholding = find_withholding(printed.get("remedy"))
     return translate.word(f"withholding-{printed['decision']}", withholding) if withholding else ""
 
 
-def _translation(printed: dict[str, Any], translate: Catalogue) -> list[str]:
+def _translation(printed: PrintedBody, translate: Catalogue) -> list[str]:
     """Return a note that this document is only a translation of the sealed Chinese one. The list is empty if the
     document is in simplified Chinese, or if the result has no seal."""
     return [translate("result.translation")] if printed.get("has_seal") and translate.language != "zh-Hans" else []
 
 
-def _parts(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def _parts(printed: PrintedBody, translate: Catalogue) -> list[dict[str, Any]]:
     is_refused = printed["decision"] == "refused"
     parts = []
     if licence := printed.get("ended_licence"):
         line = translate("licence.ended-from", name=translate.pick(licence), day=translate.day(printed["issued_on"]))
         parts.append({"title": translate("licence.ended"), "lines": [line]})
-    if printed["reason"]:
+    if reason := printed["reason"]:
         parts.append(
             {
                 "title": translate("result.reason") if is_refused else translate("result.remark"),
-                "lines": printed["reason"].splitlines(),
+                "lines": reason.splitlines(),
             }
         )
     if basis := translate.pick(printed["legal_basis"]):
@@ -188,7 +193,7 @@ def _parts(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]
     return parts
 
 
-def _collection_lines(printed: dict[str, Any], translate: Catalogue) -> list[str]:
+def _collection_lines(printed: PrintedBody, translate: Catalogue) -> list[str]:
     name = translate.pick(printed["result_name"])
     if not name or printed.get("collection") in WITHOUT_PAPER:
         return []
@@ -200,7 +205,7 @@ def _collection_lines(printed: dict[str, Any], translate: Catalogue) -> list[str
     return [translate(f"result.on-paper-{'-'.join(ways)}", name=name)] if ways else []
 
 
-def _automatic_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def _automatic_part(printed: PrintedBody, translate: Catalogue) -> list[dict[str, Any]]:
     if not printed.get("is_automatic"):
         return []
     # a result without recorded checks may be sealed with the general sentence, so it keeps that
@@ -209,7 +214,7 @@ def _automatic_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[
     return [{"title": translate("automatic.title"), "lines": [" ".join(lines).replace("。 ", "。")]}]
 
 
-def describe_checked(result: Mapping[str, Any], translate: Catalogue) -> list[str]:
+def describe_checked(result: PrintedBody | ResultDetails, translate: Catalogue) -> list[str]:
     """Return the sentences about what an automatic approval has checked, and what not."""
     checked = result.get("checked")
     if not checked:
@@ -218,13 +223,13 @@ def describe_checked(result: Mapping[str, Any], translate: Catalogue) -> list[st
     sentences = [translate("statement.checked", checks=translate("list.comma").join(passed))] if passed else []
     if checked["has_unread_uploads"]:
         sentences.append(translate("statement.unread"))
-    marked = (*result["fields"], *result.get("annex", ()))
+    marked: list[StatedField | AnnexView] = [*result["fields"], *result.get("annex", ())]
     if result.get("is_period_statement") or any(value.get("is_statement") for value in marked):
         sentences.append(translate("statement.explained"))
     return sentences or [translate("grounds.not-recorded")]
 
 
-def _file_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def _file_part(printed: PrintedBody, translate: Catalogue) -> list[dict[str, Any]]:
     digest = printed.get("file_sha256")
     return (
         [{"title": translate("result-file.title"), "lines": [translate("result-file.digest"), digest]}]

@@ -13,6 +13,8 @@ from typing import Any, Final
 from zoneinfo import ZoneInfo
 
 from chassis.domain.case_record import CaseRecord, Export, File, GapKind, InternalRecord, Result, StoredFile
+from chassis.domain.responses.documents import StoredAttachment
+from chassis.domain.responses.printed_results import PrintedResult
 from chassis.formats.errors import FileRefused
 from gateway.files import lost_files
 from gateway.files.encryption import ObjectDamaged
@@ -129,7 +131,7 @@ class Packer:
             copies[path] = content
         return copies
 
-    async def _render_copy(self, record: CaseRecord, result: Result, printed: dict[str, Any]) -> bytes:
+    async def _render_copy(self, record: CaseRecord, result: Result, printed: PrintedResult) -> bytes:
         photo = await self._load_photo(record, printed["photo"]) if printed["photo"] else None
         if printed["photo"] and not photo:
             record["gaps"].append({"kind": "copy-without-photo", "about": result["number"]})
@@ -140,7 +142,7 @@ class Packer:
         data["footer"] = mark
         return await _render(data, templates.RESULT)
 
-    async def _load_photo(self, record: CaseRecord, photo: dict[str, Any]) -> str | None:
+    async def _load_photo(self, record: CaseRecord, photo: StoredAttachment) -> str | None:
         if any(file["sha256"] == photo["sha256"] and not file["is_included"] for file in record["files"]):
             return None
         try:

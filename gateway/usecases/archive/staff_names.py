@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from chassis.domain.case_record import Export, Person
+from chassis.domain.case_record import Export
+from chassis.domain.responses.grounds import Person
 
 
 def list_unnamed(export: Export) -> list[Person]:

@@ -23,7 +23,6 @@ from services.cases.documents.declarations.domain import DECLARATION_TEXTS
 from services.cases.documents.evidence import domain, form_comparison, listed_documents, reading
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.domain import USED
-from services.cases.documents.evidence.views import evidence_view
 from services.cases.documents.requirements import loaders, ways
 from services.cases.documents.requirements.checklist import Line
 from services.cases.documents.requirements.store import CASES
@@ -191,8 +190,7 @@ def _describe_evidence(
     by_document: dict[str, Evidence] = {}
     for evidence, kept in used:
         content = listed_documents.open_content(tx, evidence, kept, case)
-        view = evidence_view(evidence, content, tx.catalogue, [], is_shown=True)
-        view |= listed_documents.describe_picked(tx, evidence, content, case)
+        view = listed_documents.describe_opened(tx, evidence, content, case)
         if content.is_lost:
             inventory.add_gap("key-lost", evidence.document)
         by_document[evidence.document] = {

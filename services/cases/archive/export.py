@@ -126,7 +126,7 @@ def _collect_record(
         "exported_at": time_view(tx.now),
         "number": case.number,
         "joint_number": case.joint,
-        "references": found.references,
+        "references": [{"owner": each["owner"], "reference": each["reference"]} for each in found.references],
         "service": {
             "code": item.code,
             "official_code": item.description.get("official_code"),

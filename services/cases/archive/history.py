@@ -7,7 +7,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.domain.case_record import Entry, Person
+from chassis.domain.case_record import Entry
+from chassis.domain.responses.grounds import Person
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import SYSTEM_SUBJECT
 from onehall.contracts.encounters import tells_opinion

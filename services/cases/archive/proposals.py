@@ -8,7 +8,8 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.domain.case_record import InternalEntry, InternalKind, Person, ProposedResult
+from chassis.domain.case_record import InternalEntry, InternalKind, ProposedResult
+from chassis.domain.responses.grounds import Person
 from chassis.domain.responses.proposals import Ending
 from chassis.domain.text_placeholders import ERASED, UNREADABLE
 from chassis.util.timestamps import time_view
@@ -66,8 +67,8 @@ def _describe_result(decision: Decision) -> ProposedResult:
         name=printed["name"],
         valid_from=decision.term.first,
         valid_until=decision.term.last,
-        fields=[field | {"unit": field.get("unit")} for field in printed["fields"]],
-        annex=printed["annex"],
+        fields=[{**field, "unit": field.get("unit")} for field in printed["fields"]],
+        annex=[dict(table) for table in printed["annex"]],
     )
 
 

@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain import case_record
+from chassis.domain.responses.printed_results import PrintedResult
 from chassis.domain.responses.records import SealedFile
 from chassis.domain.working_days import day_of
 from chassis.util.timestamps import time_view
@@ -49,12 +50,12 @@ _DOWNLOADS: Final = text("SELECT at, actor, channel FROM result_downloads WHERE 
 
 def collect_results(
     tx: Transaction, case: Case, inventory: Inventory, attached: Sequence[Attachment]
-) -> tuple[list[case_record.Result], dict[str, dict[str, Any]]]:
+) -> tuple[list[case_record.Result], dict[str, PrintedResult]]:
     """Return the results, and what the gateway needs to render a copy of each."""
     item = tx.item(case.item, case.item_version)
     issued = {file.sha256: file for file in attached if file.document == ISSUED_RESULT}
     results = []
-    printable = {}
+    printable: dict[str, PrintedResult] = {}
     for result, content in store.list_of_case(tx.session, tx.ciphers.results, case.number):
         printed = printed_view(result, content, item, issuer_in(tx, result, item))
         staff = list_staff(content)
@@ -72,7 +73,7 @@ def collect_results(
             inventory.add_gap("key-lost", result.document_number)
         else:
             photo = photo_of(tx, result, item)
-            printable[result.document_number] = printed | {"photo": photo and to_check_view(photo, None)}
+            printable[result.document_number] = {**printed, "photo": to_check_view(photo, None) if photo else None}
     if case.decision and not results:
         inventory.add_gap("result-not-kept")
     return results, printable

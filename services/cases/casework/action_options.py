@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
 from chassis.db.prepared_statements import CombinedQuery
+from chassis.domain.responses.casework import NamedOfficer, OfferedText
 from services.cases.casework.standard_texts.domain import uses_now
 from services.cases.casework.standard_texts.queries import localize
 from services.cases.casework.standard_texts.store import FITTING
@@ -18,19 +19,22 @@ _OPTIONS: Final = CombinedQuery("action_options", colleagues=COLLEAGUES, texts=F
 
 
 class ActionOptions(NamedTuple):
-    colleagues: list[dict[str, Any]]
-    """The officers to whom the case can be assigned. `is_looking` says that "next case" has just shown it to one."""
-    texts: list[dict[str, Any]]
+    colleagues: list[NamedOfficer]
+    """The officers to whom the case can be assigned."""
+    viewers: set[str]
+    """The accounts of those to whom "next case" has just shown it, except the reader's."""
+    texts: list[OfferedText]
 
 
 def load_options(tx: Transaction, case: Case, actions: Collection[str], language: str | None) -> ActionOptions:
     """Return only what these actions need. `language` is the reader's."""
     uses = list(uses_now(actions))
     if not uses and "assign" not in actions:
-        return ActionOptions([], [])
+        return ActionOptions([], set(), [])
     values = bind_case(tx, case) | {"sequence": case.sequence, "now": tx.now, "item": case.item, "uses": uses}
     found = _OPTIONS.execute(tx.session, values)
     return ActionOptions(
         in_order(found["colleagues"]) if "assign" in actions else [],
+        {row["subject"] for row in found["colleagues"] if row["is_looking"]} - {tx.actor.subject},
         localize(found["texts"], language, case.language) if uses else [],
     )

@@ -7,8 +7,16 @@ from contextlib import contextmanager
 from typing import Any, Final, TypedDict
 
 from chassis.domain.for_whom import ACCOUNT_REQUEST, list_account_doubts
-from chassis.domain.responses.case_file import CaseFile, QuestionThread, StaffFields, StepRecordList, StepsView
-from chassis.domain.responses.cases import CaseDetail, History, HistoryEntry
+from chassis.domain.responses.case_file import (
+    CaseFile,
+    QuestionThread,
+    RequestableAgain,
+    StaffFields,
+    StepRecordList,
+    StepsView,
+)
+from chassis.domain.responses.cases import CaseDetail, DoubtView, History, HistoryEntry, RepeatView
+from chassis.domain.responses.casework import CaseNotes
 from chassis.domain.responses.documents import AttachmentView
 from chassis.domain.responses.earlier_cases import EarlierCases
 from chassis.domain.responses.form_versions import AnswerChangeList
@@ -161,7 +169,7 @@ def _works_on(tx: Transaction, case: Case) -> bool:
     return not {*states.STAFF, states.PROGRAM}.isdisjoint(roles.roles_of(tx.actor, case))
 
 
-def _plausibility_warnings(tx: Transaction, found: store.FiledCase) -> list[dict[str, str]]:
+def _plausibility_warnings(tx: Transaction, found: store.FiledCase) -> list[DoubtView]:
     """Return plausibility warnings for answers that cannot be true. Only staff and API clients of the case's
     departments get any."""
     if not _works_on(tx, found.case):
@@ -170,7 +178,7 @@ def _plausibility_warnings(tx: Transaction, found: store.FiledCase) -> list[dict
     doubts = find_doubts(subject.item.description, found.form)
     if account := subject.for_whom.account:
         doubts += list_account_doubts(subject.item.description, found.form, account.number)
-    return [doubt._asdict() for doubt in doubts]
+    return [DoubtView(field=doubt.field, rule=doubt.rule, other=doubt.other, value=doubt.value) for doubt in doubts]
 
 
 def get_history(tx: Transaction, number: str, purpose: str | None = None) -> History:
@@ -183,7 +191,7 @@ def get_history(tx: Transaction, number: str, purpose: str | None = None) -> His
     return {"items": [entry_view(entry, names, askers) for entry in entries], "next": None}
 
 
-def list_notes(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
+def list_notes(tx: Transaction, number: str, purpose: str | None = None) -> CaseNotes:
     """Return the internal notes on a case. The access is logged. Raise `NotPermitted` for a reader who may see the
     case, but not its notes."""
     case = _require_visible(tx, number).case
@@ -326,7 +334,10 @@ def file_of(
     if check := declaration_queries.check_of(tx, case):
         file["declaration_check"] = check
     may_check = bool(check and check["may_record"])
-    file |= confirmation_queries.shared_view(tx, case, waiting, names, actions=actions, may_check=may_check)
+    if second_officer := confirmation_queries.shared_view(
+        tx, case, waiting, names, actions=actions, may_check=may_check
+    ):
+        file["second_officer"] = second_officer
     if case.status in AWAITING:
         file["uploads_by_rule"] = uploads_by_rule(described.get("document_rules", []), files, tx.actor.member)
         file["outstanding"] = list(checklist.requested)
@@ -345,7 +356,7 @@ def file_of(
     renewal_views.add_to_case(tx, file, case)
     second_attempts.add_to_case(tx, file, found)
     if "transfer" in actions:
-        file["choices"]["transfer"] = list_other_offices(tx.places, tx.catalogue, item, case)
+        file["other_offices"] = list_other_offices(tx.places, tx.catalogue, item, case)
     if item.handling == "visit":
         _hide_approval_before_visit(file, case, item.procedure)
         # the office may have moved since the filing
@@ -479,10 +490,19 @@ def _list_requestable(
     return outstanding_requests.add_always_requestable(tx, named, find_subject(tx, found))
 
 
-def _requestable_again(checklist: Checklist, named: Sequence[Missing]) -> list[dict[str, Any]]:
-    """Return the things that staff may request again. `has_come` says whether the requested document was provided."""
+def _requestable_again(checklist: Checklist, named: Sequence[Missing]) -> list[RequestableAgain]:
     lacking = checklist.requested
-    return [each.to_dict() | {"has_come": bool(each.document) and each.document not in lacking} for each in named]
+    listed = []
+    for missing in named:
+        again = RequestableAgain(has_come=bool(missing.document) and missing.document not in lacking)
+        if missing.document:
+            again["document"] = missing.document
+        if missing.field:
+            again["field"] = missing.field
+        if missing.text:
+            again["text"] = missing.text
+        listed.append(again)
+    return listed
 
 
 def _names_in(tx: Transaction, case: Case, history: Sequence[Any], others: Collection[str]) -> dict[str, str]:
@@ -527,16 +547,18 @@ def _for_staff(
     choices = workflow_actions.choices(
         case, requested_rows.with_cells(procedure, item.form, found.form if item.form.groups else {}), actions
     )
-    colleagues, texts = load_options(tx, case, actions, language)
-    colleagues = [each for each in colleagues if not step_rules.is_barred(each["subject"], case, item.procedure)]
+    options = load_options(tx, case, actions, language)
+    colleagues = [
+        each for each in options.colleagues if not step_rules.is_barred(each["subject"], case, item.procedure)
+    ]
     repeats = duplicate_claims.list_repeats(tx, case, form)
-    return {
-        "choices": choices | {"assign": colleagues},
+    fields: StaffFields = {
+        "choices": choices,
+        "assignable": colleagues,
         "notes": notes.notes_for(tx, case) if found.has_notes else [],
-        "texts": texts,
+        "texts": options.texts,
         **assignable_officers.assigned_view(case, tx.actor, names),
-        **assignable_officers.system_view(tx, case),
-        "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
+        "looked_at_by": next((each["name"] for each in colleagues if each["subject"] in options.viewers), None),
         "repeats": repeats,
         "earlier_cases": _describe_earlier(tx, found, earlier, repeats),
         "differs_from_account": list(found.differing),
@@ -558,19 +580,18 @@ def _for_staff(
             if not case.is_proposed and one_step_decision_path.actions_to(name, tx.actor, case, procedure)
         ],
     }
+    if system := assignable_officers.describe_system(tx, case):
+        fields["system"] = system
+    return fields
 
 
 def _describe_earlier(
-    tx: Transaction, found: store.LoadedCase, earlier: Holdings | None, repeats: list[dict[str, Any]]
+    tx: Transaction, found: store.LoadedCase, earlier: Holdings | None, repeats: list[RepeatView]
 ) -> EarlierCases | None:
     if earlier is None:
         return None
     approved = [repeat["number"] for repeat in repeats if repeat["was_approved"]]
     return earlier_cases.describe_for_officer(tx, found.case, find_subject(tx, found), earlier, approved)
-
-
-def _is_viewing(colleague: dict[str, Any], reader: Actor) -> bool:
-    return bool(colleague["is_looking"]) and colleague["subject"] != reader.subject
 
 
 def _explain_refusal(actor: Actor, case: Case) -> Exception:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import timedelta
-from typing import Final, cast
+from typing import Final
 
 from chassis.domain.responses.earlier_cases import EarlierCase, EarlierCaseDetails, EarlierCases, EarlierPayment
 from chassis.util.timestamps import time_view
@@ -119,7 +119,7 @@ def _add_months(tx: Transaction, case: Case, match: Match, grants: list[Grant]) 
 
 
 def _describe(tx: Transaction, other: Case, found: Match) -> EarlierCase:
-    described = cast("EarlierCase", describe_office(tx, other))
+    described: EarlierCase = {**describe_office(tx, other)}
     if not described["may_open"]:
         return described
     holding = found.holding

@@ -2,11 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from chassis.domain.case_outcome import GRANTED
-from chassis.util.pagination import decode, page, require_limit
+from chassis.domain.responses.cases import JointName, PartEntry
+from chassis.domain.responses.joint_cases import (
+    DifferingField,
+    JointContext,
+    JointHistoryEntry,
+    JointList,
+    JointPart,
+    JointRow,
+    JointSummary,
+    PartState,
+    WaitingPart,
+    WholeJoint,
+)
+from chassis.util.pagination import cursor_after, decode, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
@@ -20,35 +33,32 @@ from services.cases.core.authorization_sql import Scope
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part, Progress
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, entry_view, promise_view, readable, unused_view
+from services.cases.core.views import entry_view, list_unused_consents, promise_view, readable
 from services.cases.documents.evidence import joint_sharing
 from services.cases.documents.requirements import joint as joint_documents
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import REQUESTS
+from services.cases.rules.workflow.event_details import iso
 from services.cases.rules.workflow.outcome import find_outcome
 from services.cases.rules.workflow.tasks import list_tasks
 
 _REASONED: Final = ("case.refused", "case.not-accepted")
 
 
-def list_joint_cases(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def list_joint_cases(tx: Transaction, cursor: str | None, limit: int | None) -> JointList:
     """List the applicant's own joint cases with their progress, the newest first."""
     if not tx.actor.subject or roles.is_api_client(tx.actor):
         raise NotPermitted("list_joint_cases")
     size, before = require_limit(limit), decode(cursor, is_case_number)
     rows = store.list_of(tx.session, Scope.of(tx.actor), before, size + 1)
     parts = store.parts_of(tx.session, [joint.number for joint in rows[:size]])
-    return page(
-        rows,
-        size,
-        key=lambda joint: joint.number,
-        view=lambda joint: joint_view(tx, joint, domain.progress(parts[joint.number])),
-    )
+    items = [_joint_row(tx, joint, domain.progress(parts[joint.number])) for joint in rows[:size]]
+    return JointList(items=items, next=cursor_after(rows, size, lambda joint: joint.number))
 
 
-def get_joint_case(tx: Transaction, number: str) -> dict[str, Any]:
+def get_joint_case(tx: Transaction, number: str) -> WholeJoint:
     """Return everything that a page about the joint case shows.
 
     For readers other than the applicant, the access to each part with a visible history is logged.
@@ -65,8 +75,8 @@ def is_visible(tx: Transaction, number: str) -> bool:
     return joint is not None and bool(domain.roles_of(tx.actor, joint, store.load_parts(tx.session, number)))
 
 
-def get_part(tx: Transaction, number: str, item: str) -> dict[str, Any]:
-    """Return the form of a part that has not begun, for its applicant: `{"item", "form"}`.
+def get_part(tx: Transaction, number: str, item: str) -> WaitingPart:
+    """Return the form of a part that has not begun, for its applicant.
 
     The access is logged if somebody acts for the applicant.
     """
@@ -87,7 +97,7 @@ def get_part(tx: Transaction, number: str, item: str) -> dict[str, Any]:
     }
 
 
-def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:
+def whole_view(tx: Transaction, joint: JointCase) -> WholeJoint:
     """Return the progress and the history of all parts, and the answers that differ between parts."""
     parts = store.load_parts(tx.session, joint.number)
     roles = domain.roles_of(tx.actor, joint, parts)
@@ -101,35 +111,44 @@ def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:
     before = _open_before(tx.actor, roles, parts, seen)
     items = {part.item: tx.item(part.item, part.item_version) for part in parts}
     entries = readable(store.load_history(tx, joint.number), tx.actor)
-    shown = [
-        _part_view(tx, each, items[each.part.item])
-        | {"before": [entry_view(entry) for entry in entries if _is_before(entry, each.part, before)]}
-        | _seen_of(each.part, entries, seen)
-        for each in progress
-    ]
-    is_own = roles == (states.CITIZEN,)
-    open_items = {each.part.item: items[each.part.item] for each in progress if each.is_open}
+    shown = []
+    for each in progress:
+        earlier = [entry for entry in entries if _is_before(entry, each.part, before)]
+        part_view = _part_view(tx, each, items[each.part.item], earlier)
+        if each.part.case and each.part.case.number in seen:
+            _open_part(part_view, each.part.case, entries)
+        shown.append(part_view)
+    history: list[JointHistoryEntry] = []
+    for entry in entries:
+        if entry.number in seen or (entry.number is None and entry.item in before):
+            name = items[entry.item].name
+            history.append({**entry_view(entry), "number": entry.number, "item": entry.item, "item_name": name})
     whole = tx.item(joint.item, joint.item_version)
-    held = store.load_forms(tx, joint.number) if is_own else {}
-    differing = differing_answers(whole, held, open_items) if is_own else []
-    filed = {entry.number: entry.details or {} for entry in entries if entry.sequence == 1}
-    unused = {number: details.get("unused_consents", {}) for number, details in filed.items()}
-    return joint_view(tx, joint, progress) | {
+    view: WholeJoint = {
+        **_summarize(tx, joint, progress),
         "parts": shown,
-        "history": [
-            entry_view(entry) | {"number": entry.number, "item": entry.item, "item_name": items[entry.item].name}
-            for entry in entries
-            if entry.number in seen or (entry.number is None and entry.item in before)
-        ],
-        "named": _named_in(whole, held),
-        "differing": differing,
-        "actions": domain.actions_of(parts) if is_own else [],
+        "history": history,
+        "named": None,
+        "differing": [],
+        "actions": [],
         "wish": whole.description.get("wishes", {}).get("sent"),
-        **(unused_view(unused) if is_own else {}),
     }
+    if roles != (states.CITIZEN,):
+        return view
+    held = store.load_forms(tx, joint.number)
+    open_items = {each.part.item: items[each.part.item] for each in progress if each.is_open}
+    view["named"] = _named_in(whole, held)
+    view["differing"] = differing_answers(whole, held, open_items)
+    view["actions"] = domain.actions_of(parts)
+    filed = {entry.number: entry.details or {} for entry in entries if entry.sequence == 1}
+    if unused := list_unused_consents(
+        {number: details.get("unused_consents", {}) for number, details in filed.items()}
+    ):
+        view["unused_consents"] = unused
+    return view
 
 
-def with_documents(tx: Transaction, whole: dict[str, Any]) -> dict[str, Any]:
+def with_documents(tx: Transaction, whole: WholeJoint) -> WholeJoint:
     """Add the documents if the reader is the applicant, who hands them in for all parts together.
 
     Staff read them in the part that they work on.
@@ -137,18 +156,19 @@ def with_documents(tx: Transaction, whole: dict[str, Any]) -> dict[str, Any]:
     if whole["applicant"] != tx.actor.subject:
         return whole
     number, parts = whole["number"], store.load_parts(tx.session, whole["number"])
-    shown = joint_documents.list_documents(tx, number, parts)
+    documents, descriptions = joint_documents.list_documents(tx, number, parts)
     requested = _list_requested(parts, whole["history"])
-    shown["asked_documents"] = [
-        each | {"required": True} if each["code"] in requested else each for each in shown["asked_documents"]
-    ]
-    handed_in = {each["code"] for each in shown["documents"]["asked"] if each["files"]}
-    unseen = joint_sharing.list_unseen(tx, number)
-    unsettled = joint_sharing.list_unsettled(tx, number, parts, handed_in)
-    return whole | shown | {"unseen_evidence": unseen, "unsettled_evidence": unsettled}
+    handed_in = {document["code"] for document in documents["asked"] if document["files"]}
+    return {
+        **whole,
+        "documents": documents,
+        "asked_documents": [each | {"required": True} if each["code"] in requested else each for each in descriptions],
+        "unseen_evidence": joint_sharing.list_unseen(tx, number),
+        "unsettled_evidence": joint_sharing.list_unsettled(tx, number, parts, handed_in),
+    }
 
 
-def _list_requested(parts: Sequence[Part], history: Sequence[Mapping[str, Any]]) -> set[str]:
+def _list_requested(parts: Sequence[Part], history: Sequence[JointHistoryEntry]) -> set[str]:
     """Return the joint codes of the documents that staff wait for. Even an optional one has to be handed in then."""
     latest = {entry["number"]: entry for entry in history if entry["event"] in REQUESTS}
     requested: set[str] = set()
@@ -160,37 +180,36 @@ def _list_requested(parts: Sequence[Part], history: Sequence[Mapping[str, Any]])
     return requested
 
 
-def context_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
-    """Return the joint case that this case belongs to, with the state of every part but without forms.
-
-    `before` is the history of this part from the time before it had a case.
-    """
+def context_of(tx: Transaction, case: Case) -> JointContext | None:
+    """Return the joint case that this case belongs to, with the state of every part but without forms."""
     joint = store.load(tx.session, case.joint) if case.joint else None
     if joint is None:
         return None
-    before = [entry_view(entry) for entry in store.load_before(tx.session, joint.number, case.item)]
-    whole = joint_view(tx, joint, domain.progress(store.load_parts(tx.session, joint.number)))
-    return whole | {"before": before}
+    before: list[PartEntry] = [entry_view(entry) for entry in store.load_before(tx.session, joint.number, case.item)]
+    return {**_joint_row(tx, joint, domain.progress(store.load_parts(tx.session, joint.number))), "before": before}
 
 
-def brief_views(tx: Transaction, cases: Sequence[Case]) -> dict[str, dict[str, Any]]:
-    """Map the number of each joint case that has one of these cases to `{"number", "item_name"}`."""
+def brief_views(tx: Transaction, cases: Sequence[Case]) -> dict[str, JointName]:
+    """Map the number of each joint case that has one of these cases to its name."""
     items = store.items_of(tx.session, sorted({case.joint for case in cases if case.joint}))
     return {number: {"number": number, "item_name": tx.catalogue.name_of(item)} for number, item in items.items()}
 
 
-def describe_endings(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str, Any]]:
-    """Map the numbers of joint cases to their `outcome`, and the names of their parts that have `not_begun`."""
-    views = {}
-    for number, parts in store.parts_of(tx.session, sorted(numbers)).items():
+def add_endings(tx: Transaction, joints: Mapping[str, JointName]) -> None:
+    """Give these joint cases, by their numbers, their `outcome` and the names of their parts that have `not_begun`."""
+    for number, parts in store.parts_of(tx.session, sorted(joints)).items():
         progress = domain.progress(parts)
         outcome = domain.find_joint_outcome(progress)
         not_begun = [tx.catalogue.name_of(each.part.item) for each in progress if each.state == domain.NOT_BEGUN]
-        views[number] = {"outcome": outcome.value if outcome else None, "not_begun": not_begun}
-    return views
+        joints[number]["outcome"] = outcome.value if outcome else None
+        joints[number]["not_begun"] = not_begun
 
 
-def joint_view(tx: Transaction, joint: JointCase, progress: list[Progress]) -> dict[str, Any]:
+def _joint_row(tx: Transaction, joint: JointCase, progress: list[Progress]) -> JointRow:
+    return {**_summarize(tx, joint, progress), "parts": [_state_view(tx, each) for each in progress]}
+
+
+def _summarize(tx: Transaction, joint: JointCase, progress: list[Progress]) -> JointSummary:
     outcome = domain.find_joint_outcome(progress)
     return {
         "number": joint.number,
@@ -202,7 +221,6 @@ def joint_view(tx: Transaction, joint: JointCase, progress: list[Progress]) -> d
         "submitted_at": time_view(joint.submitted_at),
         "is_open": outcome is None,
         "outcome": outcome.value if outcome else None,
-        "parts": [_state_view(tx, each) for each in progress],
     }
 
 
@@ -221,16 +239,14 @@ def _open_before(actor: Actor, roles: Sequence[str], parts: Sequence[Part], seen
     return {part.item for part in parts if (part.case.number in seen if part.case else reads_all)}
 
 
-def _seen_of(part: Part, entries: Sequence[Any], seen: set[str]) -> dict[str, Any]:
-    """Return whether the reader may open the part's case, and why the case was refused, if it was."""
-    case = part.case if part.case and part.case.number in seen else None
-    notes = [entry.note for entry in entries if case and entry.number == case.number and entry.event in _REASONED]
-    has_ended_so = case is not None and (case.decision == "refused" or case.status == states.NOT_ACCEPTED)
-    return {
-        "can_open": case is not None,
-        "reason": notes[-1] if notes and has_ended_so else None,
-        "has_result": case is not None and case.decision is not None,
-    }
+def _open_part(view: JointPart, case: Case, entries: Sequence[Any]) -> None:
+    """Add what only those learn who may open the part's case, such as why it was refused."""
+    view["can_open"] = True
+    view["has_result"] = case.decision is not None
+    if case.decision == "refused" or case.status == states.NOT_ACCEPTED:
+        for entry in entries:
+            if entry.number == case.number and entry.event in _REASONED:
+                view["reason"] = entry.note
 
 
 def _is_before(entry: Any, part: Part, opened: set[str]) -> bool:
@@ -242,7 +258,7 @@ def _describe_outcome(tx: Transaction, part: Part) -> str | None:
     return outcome.value if outcome else None
 
 
-def _state_view(tx: Transaction, each: Progress) -> dict[str, Any]:
+def _state_view(tx: Transaction, each: Progress) -> PartState:
     catalogue = tx.catalogue
     case = each.part.case
     return {
@@ -263,32 +279,53 @@ def _name_office(tx: Transaction, case: Case | None, item: ServiceItem) -> dict[
     return (offices["helping"] or offices["competent"])["name"]
 
 
-def _part_view(tx: Transaction, each: Progress, item: ServiceItem) -> dict[str, Any]:
+def _part_view(tx: Transaction, each: Progress, item: ServiceItem, before: Sequence[Any]) -> JointPart:
+    """Return what every reader of the joint case may know of a part. `before` are its entries from before it began."""
     case = each.part.case
     outcome = _describe_outcome(tx, each.part)
-    facts: Final = ("answer_by", "delivered_by", "updated_at", "status", "decision")
-    seen = case_view(tx, case) if case else dict.fromkeys(facts)
-    return {
-        "item": item.code,
-        "item_name": item.name,
-        "item_version": item.version,
-        "department": case.handed_over(tx.places.successors).handled_by if case else item.department,
-        "department_name": _name_office(tx, case, item),
-        **({"collection": case.collection} if case and case.collection in OUTCOMES else {}),
-        "awaits_applicant": case is not None and case.awaits_applicant,
-        "tasks": list_tasks(case) if case else [],
-        "number": case.number if case else None,
-        "state": each.state,
-        "outcome": outcome,
-        "because": list(each.because),
-        "needs": list(each.part.needs),
-        "result": item.description["result"]["name"] if "result" in item.description else None,
-        "wish": item.description.get("wishes", {}).get("granted") if outcome in GRANTED else None,
-        "can_withdraw": domain.can_withdraw(each.part),
-        "can_correct": each.can_correct,
-        "due": promise_view(case, tx.calendars.of(case.region), tx.now) if case else None,
-        **{name: seen[name] for name in facts},
-    }
+    view = JointPart(
+        item=item.code,
+        item_name=item.name,
+        item_version=item.version,
+        department=item.department,
+        department_name=_name_office(tx, case, item),
+        state=each.state,
+        outcome=outcome,
+        because=list(each.because),
+        needs=list(each.part.needs),
+        result=item.description.get("result", {}).get("name"),
+        wish=item.description.get("wishes", {}).get("granted") if outcome in GRANTED else None,
+        can_withdraw=domain.can_withdraw(each.part),
+        can_correct=each.can_correct,
+        before=[entry_view(entry) for entry in before],
+        number=None,
+        status=None,
+        decision=None,
+        due=None,
+        answer_by=None,
+        tasks=[],
+        awaits_applicant=False,
+        delivered_by=None,
+        updated_at=None,
+        can_open=False,
+        has_result=False,
+        reason=None,
+    )
+    if case is None:
+        return view
+    view["number"] = case.number
+    view["department"] = case.handed_over(tx.places.successors).handled_by
+    view["status"] = case.status
+    view["decision"] = case.decision
+    view["due"] = promise_view(case, tx.calendars.of(case.region), tx.now)
+    view["answer_by"] = iso(case.answer_by)
+    view["tasks"] = list_tasks(case)
+    view["awaits_applicant"] = case.awaits_applicant
+    view["delivered_by"] = case.delivered_by
+    view["updated_at"] = time_view(case.updated_at)
+    if case.collection and case.collection in OUTCOMES:
+        view["collection"] = case.collection
+    return view
 
 
 def _named_in(whole: ServiceItem, held: Mapping[str, dict[str, Any]]) -> str | None:
@@ -304,7 +341,7 @@ def _named_in(whole: ServiceItem, held: Mapping[str, dict[str, Any]]) -> str | N
 
 def differing_answers(
     whole: ServiceItem, held: Mapping[str, dict[str, Any]], items: Mapping[str, ServiceItem]
-) -> list[dict[str, Any]]:
+) -> list[DifferingField]:
     """List fields of the joint form that now have different answers in open parts, because one part was corrected.
 
     `held` has the form of each part, and `items` has the service items of the open parts. Parts that do not ask the
@@ -320,7 +357,7 @@ def differing_answers(
             if source == field and _asks(items[part.item], own, held[part.item])
         }
         if len({str(value) for value in found.values()}) > 1:
-            differences.append({"field": field, "title": question.title, "parts": list(found)})
+            differences.append(DifferingField(field=field, title=dict(question.title), parts=list(found)))
     return differences
 
 

@@ -6,8 +6,9 @@ No list links them to the service that issues it, but their names do: 食品经�
 from __future__ import annotations
 
 import re
-from typing import Final, TypedDict
+from typing import Final
 
+from chassis.domain.responses.items import ItemLink
 from onehall.contracts.regions import nearest
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -19,12 +20,7 @@ _ISSUES: Final = re.compile("(?<=...)的?(?:设立|成立|注册|首次|新办|�
 """Matches what follows the subject in the name of a service."""
 
 
-class Amendment(TypedDict):
-    code: str
-    name: dict[str, str]
-
-
-def amendments_of(catalogue: Catalogue, issuer: ServiceItem) -> list[Amendment]:
+def amendments_of(catalogue: Catalogue, issuer: ServiceItem) -> list[ItemLink]:
     """Return the services of the same department and region that amend the result of `issuer`."""
     subject = _ISSUES.sub("", issuer.name["zh-Hans"])
     found = (

@@ -5,16 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.responses.items import Cost
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 
 
-def costs_of(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return the fee of the item, or of each part of a joint item. `fee` is None if nobody has published it.
-
-    `fee_note` is what the guide says about a fee without an amount.
-    `is_chosen` says whether the answers in `form` include this part. `is_optional` says whether the part depends on the
-    answers at all.
-    """
+def costs_of(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any]) -> list[Cost]:
+    """Return the fee of the item, or of each part of a joint item."""
     parts = [
         (catalogue.get(part.item), part.is_asked(form), bool(part.only_if))
         for part in item.parts

@@ -14,6 +14,7 @@ from typing import Any, Final, NotRequired, TypedDict
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.responses.my_cases import CaseName
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import handler_id_masking, protected_answers
 from services.cases.core.authorization_sql import Scope, in_scope
@@ -105,9 +106,8 @@ def list_named(tx: Transaction, numbers: Collection[str]) -> dict[str, str]:
     return {row.number: name for row in rows if (name := read_name(tx, row.named))}
 
 
-def list_called(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str, Any]]:
-    """Map the numbers of the person's own cases to `{"item_name", "named"}`: the name of the service item, and the name
-    of the person whom the case is about. Other numbers are left out."""
+def list_called(tx: Transaction, numbers: Collection[str]) -> dict[str, CaseName]:
+    """Map the numbers of the person's own cases to their names. Other numbers are left out."""
     valid_numbers = [number for number in list(numbers)[:MAX_CASES] if is_case_number(number)]
     if not valid_numbers or not tx.actor.subject or tx.actor.is_for_another:
         return {}

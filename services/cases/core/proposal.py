@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any, Final, Literal
 
+from chassis.domain.responses.printed_results import PrintedContent
 from chassis.domain.responses.proposals import Cause, Ending, ProposedFile, Stage
 from chassis.domain.working_days import add_months
 from onehall.contracts.actors import Actor
@@ -48,7 +49,7 @@ class Term:
 class Decision:
     """What a decision has turned out to be when it was run."""
 
-    printed: Mapping[str, Any]
+    printed: PrintedContent
     """What its document prints, without the days of its `term` and what only the signature gives."""
     term: Term
     digest: str

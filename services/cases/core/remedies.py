@@ -9,7 +9,8 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from chassis.domain.remedies import ADVERSE_EVENTS, Remedy
+from chassis.domain.remedies import ADVERSE_EVENTS
+from chassis.domain.responses.remedy import Remedy
 from chassis.domain.withholding import REVIEW_FIRST, UNKNOWN, is_reply
 from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.issuing_authority import issuer_of

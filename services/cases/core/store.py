@@ -40,6 +40,7 @@ from sqlalchemy.types import TypeEngine
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain import staff_posts
+from chassis.domain.responses.cases import CaseReference
 from chassis.domain.responses.records import SealState
 from chassis.messaging import outbox
 from onehall.contracts.actors import Actor
@@ -385,7 +386,7 @@ class FiledCase:
 
     case: Case
     form: dict[str, Any]
-    references: list[dict[str, str]] = field(default_factory=list)
+    references: list[CaseReference] = field(default_factory=list)
     """The numbers that others have for it, each with `owner` and `reference`."""
     differing: Sequence[str] = ()
     """The fields whose answers differ from the applicant's account."""

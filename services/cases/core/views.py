@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from datetime import datetime
 from types import MappingProxyType
-from typing import Any, TypedDict
+from typing import Any
 
-from chassis.domain.responses.cases import CaseView, DueView, HistoryEntry
+from chassis.domain.responses.cases import CaseView, DueView, HistoryEntry, UnusedConsent
 from chassis.domain.working_days import Calendar
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
@@ -69,22 +69,20 @@ def case_view(tx: Transaction, case: Case) -> CaseView:
     return view
 
 
-class UnusedConsents(TypedDict, total=False):
-    unused_consents: list[dict[str, Any]]
+def list_unused_consents(unused: Mapping[str, Mapping[str, str]]) -> list[UnusedConsent]:
+    """`unused` maps case numbers to the consents that cannot be used. A joint case has several case numbers."""
+    listed = []
+    for number, reasons in sorted(unused.items()):
+        for document, reason in sorted(reasons.items()):
+            listed.append(UnusedConsent(number=number, document=document, reason=reason))
+    return listed
 
 
-def unused_view(unused: Mapping[str, Mapping[str, str]]) -> UnusedConsents:
-    """Return the part of the response to a filing that lists consents which cannot be used. It is empty if there are
-    none.
-
-    `unused` maps case numbers to these consents. A joint case has several case numbers.
-    """
-    listed = [
-        {"number": number, "document": document, "reason": reason}
-        for number, reasons in sorted(unused.items())
-        for document, reason in sorted(reasons.items())
-    ]
-    return {"unused_consents": listed} if listed else {}
+def with_unused_consents(case: CaseView, unused: Mapping[str, str]) -> CaseView:
+    """Return the response to a filing."""
+    if not unused:
+        return case
+    return {**case, "unused_consents": list_unused_consents({case["number"]: unused})}
 
 
 def due_view(case: Case) -> DueView:

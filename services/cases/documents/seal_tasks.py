@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any, Final
 
+from chassis.domain.responses.printed_results import ResultToSeal, SealTask
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.cases.core.second_officer.domain import UNDO_WINDOW
@@ -50,14 +51,8 @@ def plan_seals(tx: Transaction) -> None:
     official_seal_store.plan_others(tx.session, tx.now - AUTO_SEAL_WITHIN, tx.now - UNDO_WINDOW, tx.now)
 
 
-def take_due_seals(tx: Transaction, most: int) -> list[dict[str, Any]]:
-    """Lease seals that are due, and return what has to be done.
-
-    Each has its `id`, the `identifier` that the seal service has given, and either `printed`, the content of the
-    document to be sealed, or `withdrawn_for`, the reason why the seal has to be withdrawn. With
-    `keeps_file`, the withdrawal leaves the sealed file in the store. Proofs and notices come after results, and have
-    `proof` or `notice` in place of `printed`.
-    """
+def take_due_seals(tx: Transaction, most: int) -> list[SealTask]:
+    """Lease seals that are due, and return what has to be done. Proofs and notices come after results."""
     _require_platform(tx.actor)
     most = min(most, MAX_BATCH_SIZE)
     seals = official_seal_store.take_due(tx.session, tx.now, tx.now + LEASE, most)
@@ -68,11 +63,11 @@ def take_due_seals(tx: Transaction, most: int) -> list[dict[str, Any]]:
     return [task | {"keeps_file": task["id"] in kept} for task in tasks]
 
 
-def _take_queued(tx: Transaction, most: int) -> list[dict[str, Any]]:
+def _take_queued(tx: Transaction, most: int) -> list[SealTask]:
     identifiers = seal_queue.take_due(tx.session, tx.now, tx.now + LEASE, most)
     if not identifiers:
         return []
-    tasks: list[dict[str, Any]] = []
+    tasks: list[SealTask] = []
     for seal_id, proof in seal_requests.list_to_seal(tx, list(identifiers)).items():
         tasks.append({"id": seal_id, "identifier": identifiers.pop(seal_id), "proof": proof})
     if identifiers:
@@ -81,15 +76,15 @@ def _take_queued(tx: Transaction, most: int) -> list[dict[str, Any]]:
     return tasks
 
 
-def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[dict[str, Any]]:
+def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[SealTask]:
     if not seals:
         return []
     results = store.load_by_id(tx.session, tx.ciphers.results, [seal.result for seal in seals])
-    tasks: list[dict[str, Any]] = []
+    tasks: list[SealTask] = []
     to_seal, ended, done = [], [], []
     for seal in seals:
         result, content = results[seal.result]
-        task: dict[str, Any] = {"id": seal.id, "identifier": seal.identifier}
+        task: SealTask = {"id": seal.id, "identifier": seal.identifier}
         is_as_sealed = seal.asked_at is None or seal.valid_until == result.valid_until
         is_over = result.status != domain.VALID or not is_as_sealed
         if is_over and seal.asked_at:
@@ -110,11 +105,12 @@ def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[dict[str, An
     return tasks
 
 
-def _printed(tx: Transaction, result: Result, content: Content) -> dict[str, Any]:
+def _printed(tx: Transaction, result: Result, content: Content) -> ResultToSeal:
     item = tx.item(result.item, result.item_version)
     photo = photo_of(tx, result, item)
     is_of_company = not is_for_person(result.company)
-    return printed_view(result, content, item, issuer_in(tx, result, item)) | {
+    return {
+        **printed_view(result, content, item, issuer_in(tx, result, item)),
         "photo": to_check_view(photo, None) if photo else None,
         "paper": result.paper,
         "holder": result.company["name"] if result.company and is_of_company else content.named,

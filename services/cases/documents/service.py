@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from chassis.db.database import Session
+from chassis.domain.responses.results import NoticeVerification, Verification
 from chassis.runtime.rpc import rpc
 from chassis.util import clock
 from onehall.contracts.errors import ServiceError
@@ -51,7 +50,7 @@ class DocumentEntrypoints(
     save_withdrawn_seal = rpc_in_transaction(seal_tasks.save_withdrawn_seal)
 
     @rpc
-    def get_verification(self, code: str, with_notices: bool = False) -> dict[str, Any]:
+    def get_verification(self, code: str, with_notices: bool = False) -> Verification | NoticeVerification:
         with self.transaction() as tx:
             found = verification.verify(tx, self._result_keys(), code, with_notices)
         if isinstance(found, ServiceError):

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from chassis.db import rate_limits
+from chassis.domain.responses.results import NoticeVerification, Verification
 from onehall.contracts.errors import NotFound, ServiceError
 from services.cases.core.transaction import Transaction
 from services.cases.documents.notices import queries as notices
@@ -27,7 +26,7 @@ from services.cases.rules.case_number import filing_day
 
 def verify(
     tx: Transaction, keys: ResultKeys, code: object, with_notices: bool = False
-) -> dict[str, Any] | ServiceError:
+) -> Verification | NoticeVerification | ServiceError:
     """Return what anybody with the code of a result may know about it, or an error.
 
     The caller raises the error after the commit, because the failed attempt must be counted. Notices are only for
@@ -51,7 +50,10 @@ def verify(
     result, content = found
     item = tx.item(result.item, result.item_version)
     documents = download_store.list_documents(tx.session, result.id, MAX_SHOWN)
-    view = verified_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item), documents)
+    view: Verification = {
+        **verified_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item), documents),
+        **holder.describe_publicly(tx, result, content, item),
+    }
     if view["status"] == domain.EXPIRED:
-        view |= renewal_views.describe_state(tx, result)
-    return {**view, **holder.describe_publicly(tx, result, content, item)}
+        return {**view, **renewal_views.describe_state(tx, result)}
+    return view

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from chassis.domain.filing_options import FilingOptions
 from chassis.domain.responses.cases import CaseView
 from chassis.domain.responses.drafts import FiledAsCase, FiledAsJointCase, FiledDraft
+from chassis.domain.responses.joint_cases import WholeJoint
 from onehall.contracts.errors import NotFound
 from services.cases.core import draft_access
 from services.cases.core.transaction import Transaction
@@ -47,7 +46,7 @@ def _submit_single(tx: Transaction, application: Application, options: FilingOpt
     return submit_case(tx, filing, is_whole=options.get("is_whole", True), offer=options.get("offer"))
 
 
-def _submit_joint(tx: Transaction, application: Application, options: FilingOptions) -> dict[str, Any]:
+def _submit_joint(tx: Transaction, application: Application, options: FilingOptions) -> WholeJoint:
     begun = tx.open_item(application.item, application.item_version)
     filing = joint_checks.prepare(tx.catalogue, tx.actor, application, tx.places, begun)
     return joint_commands.submit_joint_case(tx, filing, is_whole=options.get("is_whole", True))

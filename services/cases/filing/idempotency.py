@@ -25,7 +25,7 @@ from services.cases.core.joint_parts import store as joint_cases
 from services.cases.core.joint_parts.domain import JointCase
 from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, unused_view
+from services.cases.core.views import case_view, with_unused_consents
 from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.declarations.domain import require_codes
 from services.cases.documents.for_whom import answer as for_whom_answer
@@ -160,4 +160,4 @@ def confirm_filed(tx: Transaction, case: Case) -> CaseView:
     """Return the response to a repeated filing of this case."""
     await_replication(tx, case)
     unused = cases.load_unused_consents(tx.session, case.number)
-    return {**case_view(tx, case), **unused_view({case.number: unused})}
+    return with_unused_consents(case_view(tx, case), unused)

@@ -14,7 +14,7 @@ from services.cases.core.case_creation import file_case
 from services.cases.core.locking_and_history import require_case
 from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import unused_view
+from services.cases.core.views import with_unused_consents
 from services.cases.documents.applicant_identity.commands import record_filer
 from services.cases.documents.declarations.commands import declare_with_filing
 from services.cases.documents.evidence.consent import consent_with_filing
@@ -77,7 +77,7 @@ def submit_case(
     view = approve_or_refer(tx, case, facts, wants_officer=filing.wants_officer)
     if offer is not None:
         require_shown(tx, case, offer)
-    return {**view, **unused_view({case.number: filing.unused_consents})}
+    return with_unused_consents(view, filing.unused_consents)
 
 
 def _reload(tx: Transaction, case: Case) -> Case:

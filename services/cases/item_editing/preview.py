@@ -10,6 +10,7 @@ from typing import Any, Final, NotRequired, TypedDict
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.item_editing import Problem, Source
+from chassis.domain.responses.printed_results import PrintedResult
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.casework import case_file
 from services.cases.catalogue.in_memory import ServiceItem
@@ -53,7 +54,7 @@ class ItemPreview(TypedDict):
     item: NotRequired[dict[str, Any]]
     faults: NotRequired[list[Fault]]
     file: NotRequired[CaseFile]
-    printed: NotRequired[dict[str, Any]]
+    printed: NotRequired[PrintedResult]
 
 
 def get_preview(tx: Transaction, code: str, view: str, region: str, answers: dict[str, Any] | None) -> ItemPreview:
@@ -118,7 +119,7 @@ def _case_file(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> C
     return file
 
 
-def _printed(tx: Transaction, item: ServiceItem, source: Source, answers: dict[str, Any]) -> dict[str, Any]:
+def _printed(tx: Transaction, item: ServiceItem, source: Source, answers: dict[str, Any]) -> PrintedResult:
     declared, today, fields = item.description["result"], filing_day(tx.now), granted_in(item.description)
     asks = source["result"].get("asks", {}) if fields else {}
     granted = compile_questions(asks, *source.get("asks", {}).values())[1]

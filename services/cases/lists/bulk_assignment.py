@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.domain.responses.worklist import AssignedCases
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers, staff_notifications
@@ -25,7 +26,7 @@ MAX_COLLEAGUES: Final = 20
 
 def assign_cases(
     tx: Transaction, to: object, cases: object = None, among: Mapping[str, Any] | None = None
-) -> dict[str, Any]:
+) -> AssignedCases:
     """Assign many cases to one or several colleagues.
 
     Each case gets its own entry in the history, and each colleague is notified once.

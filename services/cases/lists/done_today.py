@@ -6,8 +6,9 @@ from datetime import timedelta
 from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.responses.worklist import DoneRow, DoneRows
 from chassis.domain.working_days import day_of, start_of
-from chassis.util.pagination import decode_timestamp, page, require_limit
+from chassis.util.pagination import cursor_after, decode_timestamp, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import NotPermitted
 from services.cases.core import store
@@ -33,7 +34,7 @@ _DONE: Final = Prepared(
 )
 
 
-def list_done(tx: Transaction, whose: str | None, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def list_done(tx: Transaction, whose: str | None, cursor: str | None, limit: int | None) -> DoneRows:
     """List what an officer has done today, the last action first: `event`, `at`, and the case. Without `whose`, this is
     the reader.
 
@@ -52,22 +53,18 @@ def list_done(tx: Transaction, whose: str | None, cursor: str | None, limit: int
     who = {"whose": whose, "department": tx.actor.department, "midnight": start_of(day_of(tx.now))}
     rows = _DONE.execute(tx.session, who | {"before": before, "number": number, "most": size + 1}).all()
     cases = store.load_cases(tx.session, [row.number for row in rows])
-    return page(
-        rows,
-        size,
-        key=lambda row: f"{row.at.isoformat()} {row.number}",
-        view=lambda row: _describe(tx, row, cases[row.number]),
-    )
+    items = [_describe(tx, row, cases[row.number]) for row in rows[:size]]
+    return DoneRows(items=items, next=cursor_after(rows, size, lambda row: f"{row.at.isoformat()} {row.number}"))
 
 
-def _describe(tx: Transaction, act: Any, case: Case) -> dict[str, Any]:
-    described = {
+def _describe(tx: Transaction, act: Any, case: Case) -> DoneRow:
+    described: DoneRow = {
         "number": case.number,
         "item_name": tx.catalogue.name_of(case.item),
         "submitted_at": time_view(case.submitted_at),
         "event": act.event,
         "at": time_view(act.at),
     }
-    if roles_of(tx.actor, case):
-        return described
-    return described | {"is_given_away": True}
+    if not roles_of(tx.actor, case):
+        described["is_given_away"] = True
+    return described

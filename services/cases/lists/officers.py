@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import department_values, in_department
+from chassis.domain.responses.worklist import Colleague
 from chassis.domain.working_days import day_of, start_of
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import Fault, InvalidInput
@@ -69,20 +70,24 @@ WITH_STATISTICS: Final = Prepared(
 )
 
 
-def views(found: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Return `subject` and `name` of each officer who has recently worked for the actor's department, and then of its
-    own systems. Systems also have `called_at`, the time of their last request.
-
-    `found` are the rows of `LIST`, or for supervisors of `WITH_STATISTICS`. These also have the number of `open` and
-    `overdue` cases, and how much each has `done_today` (`DONE`).
-    """
-    # the systems come last
-    return [_view(each) for each in sorted(in_order(found), key=lambda each: bool(each["is_system"]))]
-
-
-def _view(officer: dict[str, Any]) -> dict[str, Any]:
-    is_system, seen_at = officer.pop("is_system"), officer.pop("seen_at")
-    return officer | ({"called_at": time_view(datetime.fromisoformat(seen_at))} if is_system else {})
+def views(found: Iterable[Mapping[str, Any]]) -> list[Colleague]:
+    """Return the officers, and then the systems. `found` are the rows of `LIST` or of `WITH_STATISTICS`."""
+    rows = {row["subject"]: row for row in found}
+    officers: list[Colleague] = []
+    systems: list[Colleague] = []
+    for named in in_order(rows.values()):
+        row = rows[named["subject"]]
+        colleague = Colleague(subject=named["subject"], name=named["name"])
+        if "open" in row:
+            colleague["open"] = row["open"]
+            colleague["overdue"] = row["overdue"]
+            colleague["done_today"] = row["done_today"]
+        if row["is_system"]:
+            colleague["called_at"] = time_view(datetime.fromisoformat(row["seen_at"]))
+            systems.append(colleague)
+        else:
+            officers.append(colleague)
+    return officers + systems
 
 
 def require_officers(tx: Transaction, accounts: Collection[str]) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.domain.responses.cases import CaseList
+from chassis.domain.responses.cases import CaseList, StillMissing
 from onehall.contracts import access
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
@@ -40,7 +40,7 @@ def list_filed(tx: Transaction, reference: str | None) -> CaseList:
     return {"items": [{**hide_ratings(tx, case_view(tx, case)), "missing": missing}], "next": None}
 
 
-def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:
+def list_missing(tx: Transaction, case: Case) -> list[StillMissing]:
     """Return what the applicant still has to add to an open case: what staff have asked for, or before that the
     documents that may follow."""
     item = tx.item(case.item, case.item_version)
@@ -58,10 +58,12 @@ def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:
     ]
 
 
-def _named(item: ServiceItem, thing: Mapping[str, Any], labels: Mapping[str, Any]) -> dict[str, Any]:
+def _named(item: ServiceItem, thing: Mapping[str, Any], labels: Mapping[str, Any]) -> StillMissing:
     """Return a missing thing with the name of its document or field."""
     documents = {each["code"]: each["name"] for each in item.description["documents"]}
     document, key = thing.get("document", ""), thing.get("field", "")
     question = item.form.question(key)
     name = labels.get(document or key) or documents.get(document.partition("--")[0]) or (question and question.title)
-    return {"document": None, "field": None, "text": None, **thing, "name": name or None}
+    return StillMissing(
+        document=document or None, field=key or None, text=thing.get("text"), name=dict(name) if name else None
+    )

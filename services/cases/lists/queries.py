@@ -11,7 +11,7 @@ from typing import Any, Final
 from rapidfuzz import fuzz, process
 
 from chassis.domain.responses.cases import CaseList, CaseRow
-from chassis.util.pagination import decode, page, require_limit
+from chassis.util.pagination import cursor_after, decode, require_limit
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
@@ -75,8 +75,8 @@ def list_cases(
     if not rows:
         _require_known_items(tx, list_filters)
     view = _row_view(tx, rows[:size], named, list_filters)
-    listed = page(rows, size, key=lambda case: store.key_of(list_filters, case), view=view)
-    return {"items": listed["items"], "next": listed["next"]}
+    following = cursor_after(rows, size, lambda case: store.key_of(list_filters, case))
+    return CaseList(items=[view(case) for case in rows[:size]], next=following)
 
 
 def _row_view(

@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
-from typing import Any, Final
+from typing import Final
 
-from chassis.domain.responses.cases import CaseRow, WaitingProposal
+from chassis.domain.responses.worklist import WaitingProposal, WorkRow, WorkRows
 from chassis.util.pagination import decode, encode, require_limit
 from services.cases.casework.second_officer_confirmation import queries as second_officer
 from services.cases.casework.signing import access
@@ -33,8 +33,8 @@ def list_page(
     waiting: Sequence[OpenProposal],
     cursor: str | None,
     limit: int | None,
-    view: Callable[[Case], CaseRow],
-) -> dict[str, Any]:
+    view: Callable[[Case], WorkRow],
+) -> WorkRows:
     """`waiting` is what `list_proposals` has returned."""
     size = require_limit(limit)
     after = decode(cursor, bool) or _AMONG_PROPOSALS
@@ -43,7 +43,7 @@ def list_page(
     remaining = [row for row in waiting if _key_of(row.case) > after]
     shown = remaining[:size]
     names = assignable_officers.names_of(tx, (row.proposal.proposed_by for row in shown))
-    items = []
+    items: list[WorkRow] = []
     for proposal, case in shown:
         items.append({**view(case), "proposal": describe_proposal(proposal, names)})
     if len(shown) < size:

@@ -12,9 +12,9 @@ from typing import Any, Final
 
 from chassis.db.prepared_statements import CombinedQuery, Prepared
 from chassis.domain.department_filter import Competence, in_inherited
-from chassis.domain.responses.cases import CaseRow
+from chassis.domain.responses.worklist import DoneRows, Worklist, WorkRow, WorkRows
 from chassis.domain.working_days import count_days, day_of
-from chassis.util.pagination import decode, page, require_limit
+from chassis.util.pagination import cursor_after, decode, require_limit
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.casework.consultations import queries as consultations
@@ -150,28 +150,26 @@ def list_work(
     assigned: str | None = None,
     username: str | None = None,
     sort: str | None = None,
-) -> dict[str, Any]:
+) -> Worklist:
     """List the open cases that the actor's department handles, first those that the actor can work on now
     (`worklist_order`).
 
-    `shown` is one of `FILTERS`. `waiting` has cases that wait for the applicant, and `escalated` those that were
-    escalated to the supervisors. `to-call` has those whose applicant a message has not reached, also closed ones
-    (`casework.applicant_contact`). These are in the order of their deadlines.
-    `to-prepare` has papers that must be sent, and automatic approvals whose collection is not announced, the newest
-    first.
-    `to-erase` has the cases in which an erasure waits (`services.cases.casework.erasure`).
-    `to-check` has approved cases with unchecked declarations (`services.cases.documents.declarations`), and
-    `to-confirm` those that wait for the actor's review or signature, or for a second officer
-    (`to_confirm`). `opinions` has the cases on which the actor is asked for an
-    opinion (`services.cases.casework.consultations`). `done` is what the actor has done today (`done_today`).
-    `assigned` is the account of an officer, and limits the list to their cases, or to what they have done. If `sort` is
-    `filed`, open cases are listed with the newest first. Rows have an `applicant_label`, except in `opinions` and
-    `done`, whose cases may be another department's.
+    `shown` is one of `FILTERS`:
+    - `WAITING` has cases that wait for the applicant, and `ESCALATED` those that were escalated to the supervisors.
+      `TO_CALL` has those whose applicant a message has not reached, also closed ones (`casework.applicant_contact`).
+      These are in the order of their deadlines.
+    - `TO_PREPARE` has papers that must be sent, and automatic approvals whose collection is not announced, the newest
+      first.
+    - `TO_ERASE` has the cases in which an erasure waits (`services.cases.casework.erasure`).
+    - `TO_CHECK` has approved cases with unchecked declarations (`services.cases.documents.declarations`).
+    - `TO_CONFIRM` has those that wait for the actor's review or signature, or for a second officer (`to_confirm`).
+    - `OPINIONS` has the cases on which the actor is asked for an opinion (`services.cases.casework.consultations`).
+    - `DONE` is what the actor has done today (`done_today`).
 
-    `counts` in the response has the number of cases for each filter, at most `MAX_COUNTED`; only supervisors get the
-    one for `escalated`. `proposals` counts those that wait for the actor as `reviewer` and as `signer`, if there are
-    any. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for anybody but
-    officers, and `InvalidInput` for an unknown filter.
+    `assigned` is the account of an officer, and limits the list to their cases, or to what they have done. If `sort` is
+    `FILED`, open cases are listed with the newest first.
+
+    Raise `NotPermitted` for anybody but officers, and `InvalidInput` for an unknown filter.
     """
     require_officer(tx.actor)
     _require_filter(shown)
@@ -186,29 +184,36 @@ def list_work(
     if shown == TO_CONFIRM:
         return _list_to_confirm(tx, cursor, limit)
     if shown == TO_CHECK:
-        response = list_to_check(tx, cursor, limit)
-    elif shown == TO_ERASE:
-        response = erasures.list_waiting(tx, cursor, limit)
-    elif shown == OPINIONS:
-        response = consultations.list_waiting(tx, cursor, limit)
-    else:
-        response = list_done(tx, assigned, cursor, limit)
-    found = _label_rows(tx, response["items"] if shown in (TO_CHECK, TO_ERASE) else [])
-    return response | _extras_view(tx, found, _list_proposals(tx, found))
+        return _with_applicants(tx, list_to_check(tx, cursor, limit))
+    if shown == TO_ERASE:
+        return _with_applicants(tx, erasures.list_waiting(tx, cursor, limit))
+    if shown == OPINIONS:
+        return _without_applicants(tx, consultations.list_waiting(tx, cursor, limit))
+    return _without_applicants(tx, list_done(tx, assigned, cursor, limit))
 
 
-def _list_to_confirm(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def _with_applicants(tx: Transaction, listed: WorkRows) -> Worklist:
+    found = _label_rows(tx, listed["items"])
+    return _worklist_view(tx, listed, found, _list_proposals(tx, found))
+
+
+def _without_applicants(tx: Transaction, listed: WorkRows | DoneRows) -> Worklist:
+    found = _load_extras(tx, (), [])
+    return _worklist_view(tx, listed, found, _list_proposals(tx, found))
+
+
+def _list_to_confirm(tx: Transaction, cursor: str | None, limit: int | None) -> Worklist:
     days_until = _make_day_counter(tx)
 
-    def view(case: Case) -> CaseRow:
+    def view(case: Case) -> WorkRow:
         return {**case_view(tx, case), "working_days_left": _days_left(case, days_until)}
 
     waiting = to_confirm.list_proposals(tx)
-    response = to_confirm.list_page(tx, waiting, cursor, limit, view)
-    return response | _extras_view(tx, _label_rows(tx, response["items"]), waiting)
+    listed = to_confirm.list_page(tx, waiting, cursor, limit, view)
+    return _worklist_view(tx, listed, _label_rows(tx, listed["items"]), waiting)
 
 
-def _label_rows(tx: Transaction, rows: Sequence[CaseRow]) -> Mapping[str, list[dict[str, Any]]]:
+def _label_rows(tx: Transaction, rows: Sequence[WorkRow]) -> Mapping[str, list[dict[str, Any]]]:
     """Add the applicants to the rows, and return the extras that were loaded with them."""
     found = _load_extras(tx, (), [row["number"] for row in rows])
     labels = applicant_label.list_labels(tx, found["applicants"])
@@ -231,18 +236,22 @@ def _load_extras(tx: Transaction, listed: Sequence[Case], labelled: list[str]) -
     return statement.execute(tx.session, values)
 
 
-def _extras_view(
-    tx: Transaction, found: Mapping[str, list[dict[str, Any]]], waiting: Sequence[OpenProposal]
-) -> dict[str, Any]:
-    """Return what the response has besides the list."""
+def _worklist_view(
+    tx: Transaction,
+    listed: WorkRows | DoneRows,
+    found: Mapping[str, list[dict[str, Any]]],
+    waiting: Sequence[OpenProposal],
+) -> Worklist:
     counts = {row["name"]: row["count"] for row in found["counts"]}
     if not tx.actor.has_role(SUPERVISOR):
         del counts[ESCALATED]
     counts[TO_CONFIRM] = min(counts[TO_CONFIRM] + len(waiting), MAX_COUNTED)
-    extras = {"counts": counts, "colleagues": officers.views(found["officers"])}
+    view = Worklist(
+        items=listed["items"], next=listed["next"], counts=counts, colleagues=officers.views(found["officers"])
+    )
     if waiting:
-        extras["proposals"] = dict(Counter(row.proposal.waits_for for row in waiting))
-    return extras
+        view["proposals"] = dict(Counter(row.proposal.waits_for for row in waiting))
+    return view
 
 
 def list_numbers(tx: Transaction, among: Mapping[str, Any], limit: int) -> tuple[list[str], str | None]:
@@ -260,8 +269,7 @@ def list_numbers(tx: Transaction, among: Mapping[str, Any], limit: int) -> tuple
     list_filters = replace(_filters_for(tx, shown or ALL, assigned, among.get("sort")), with_delegated=False)
     after = _position(list_filters, among.get("cursor"))
     keys = store.list_keys(tx.session, _scope(tx), list_filters, None, after, limit + 1, skip=0)
-    listed = page(keys, limit, key=lambda key: key, view=lambda key: key.rpartition(" ")[2])
-    return listed["items"], listed["next"]
+    return [key.rpartition(" ")[2] for key in keys[:limit]], cursor_after(keys, limit, str)
 
 
 def _position(list_filters: Filters, cursor: str | None) -> str | None:
@@ -273,7 +281,7 @@ def _require_filter(shown: object) -> None:
         raise InvalidInput([validation.field_error("/shown", "enum", list(FILTERS))])
 
 
-def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit: int | None) -> Worklist:
     size, after = require_limit(limit), _position(list_filters, cursor)
     rows = store.list_cases(tx.session, _scope(tx), list_filters, None, after, size + 1)
     names = assignable_officers.names_of(tx, (case.assignee for case in rows))
@@ -287,8 +295,8 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
     waiting = _list_proposals(tx, found)
     proposals = {case.number: proposal for proposal, case in waiting}
 
-    def view(case: Case) -> CaseRow:
-        row: CaseRow = {
+    def view(case: Case) -> WorkRow:
+        row: WorkRow = {
             **case_view(tx, case),
             **assignable_officers.assigned_view(case, tx.actor, names),
             "applicant_label": labels.get(case.number),
@@ -315,8 +323,8 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
             row["proposal"] = to_confirm.describe_proposal(proposals[case.number], names)
         return row
 
-    listed = page(rows, size, key=lambda case: store.key_of(list_filters, case, tx.actor.hand), view=view)
-    return listed | _extras_view(tx, found, waiting)
+    following = cursor_after(rows, size, lambda case: store.key_of(list_filters, case, tx.actor.hand))
+    return _worklist_view(tx, WorkRows(items=[view(case) for case in rows[:size]], next=following), found, waiting)
 
 
 def _make_day_counter(tx: Transaction) -> Callable[[str, date], int]:

@@ -6,6 +6,7 @@ from typing import Any
 
 from chassis.db import cooldown_keys, rate_limits
 from chassis.db.database import Session
+from chassis.domain.responses.encounters import CaseEncounters
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
@@ -33,7 +34,7 @@ class EncounterEntrypoints(RatingBase):
 
     @rpc
     def rate_encounter(
-        self, shown: dict[str, Any], sequence: int | None, given: dict[str, Any], origin: dict[str, Any] | None = None
+        self, shown: CaseEncounters, sequence: int | None, given: dict[str, Any], origin: dict[str, Any] | None = None
     ) -> dict[str, Any]:
         with self.transaction() as tx:
             return commands.rate_encounter(tx, shown, sequence, given, Origin(**origin or {}))

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
-from services.cases.casework.progress import queries as progress
+from services.cases.casework.progress import standing as case_standing
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
@@ -133,6 +133,6 @@ def test_case_statuses(cases_database, is_asked, is_late):
 
     def read():
         with opened(cases_database, actor=NOTIFY) as tx:
-            return progress.list_standing(tx, numbers)
+            return case_standing.list_standing(tx, numbers)
 
     require_same_cost(cases_database, add, read)

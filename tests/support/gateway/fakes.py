@@ -20,9 +20,11 @@ from joserfc.jwk import ECKey, KeySet
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseDetail, CaseRow, HistoryEntry
 from chassis.domain.responses.documents import DocumentsView
+from chassis.domain.responses.evidence import CaseEvidence
 from chassis.domain.responses.offices import Office
 from chassis.domain.responses.result_drafts import ResultDraft
 from chassis.domain.responses.result_paper import CollectionPlace
+from chassis.domain.responses.worklist import WorkRow
 from chassis.webhooks.ssrf_guard import HostNotFound
 from gateway.http.head_requests import require_read_only
 from gateway.http.webhook_url_check import WebhookUrlChecker
@@ -78,7 +80,7 @@ ITEM = {
 }
 
 
-class SampleCase(CaseDetail, CaseRow):
+class SampleCase(CaseDetail, CaseRow, WorkRow):
     """Tests use one sample as a case, and as a row of a list."""
 
 
@@ -122,7 +124,7 @@ HISTORY: list[HistoryEntry] = [
     }
 ]
 
-EVIDENCE: dict[str, Any] = {
+EVIDENCE: CaseEvidence = {
     "id": None,
     "document": "permit",
     "paper": "permit-card",
@@ -250,7 +252,7 @@ FILE: CaseFile = {
     "differs_from_account": [],
     "unanswered": [],
     "decisions": [],
-    "contacts": {},
+    "contacts": {"office": {"address": None, "phone": None, "hours": None}, "halls": []},
 }
 
 CLOSING = HISTORY[0] | {"sequence": 4, "event": "case.closed", "hall": None}

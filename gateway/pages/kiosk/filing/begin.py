@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.drafts import DraftSummary
+from chassis.domain.responses.drafts import DraftSummary, FilingStart
 from chassis.util import clock
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.http.lazy_routes import Router
@@ -74,7 +74,7 @@ def _is_of_now(draft: DraftSummary) -> bool:
     return bool(draft["channel"] == KIOSK_CHANNEL.name and clock.now() - changed < SAME_SITTING)
 
 
-def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> Response:
+def _first_question(page: Page, item: dict[str, Any], start: FilingStart) -> Response:
     found, existing = start["known"], start.get("existing", ())
     situation = ChosenSituation.of(item, page.request.query_params)
     form = FilledForm.filled(item, found["answers"] | situation.answers, page.translate)

@@ -10,8 +10,8 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.documents import OfferView
-from chassis.domain.responses.drafts import DraftFile
+from chassis.domain.responses.drafts import DraftFile, ExistingApplication
+from chassis.domain.responses.evidence import OfferView
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.document_offers import OFFER, choose_documents
@@ -112,7 +112,7 @@ def show(
     question: Question,
     status: int = 200,
     found: DraftFile | None = None,
-    existing: Sequence[dict[str, Any]] = (),
+    existing: Sequence[ExistingApplication] = (),
     offers: Sequence[OfferView] = (),
 ) -> Response:
     """Show the page of a question. `found` is the response of `cases.get_draft`, or None if there is no draft yet.

@@ -7,8 +7,10 @@ from datetime import date, datetime
 from typing import Any
 
 from chassis.domain.department_filter import department_values
+from chassis.domain.responses.casework import OpinionForm, OpinionView
+from chassis.domain.responses.worklist import OpinionRequest, WorkRow, WorkRows
 from chassis.domain.working_days import Calendar, add_days, day_of
-from chassis.util.pagination import decode, page, require_limit
+from chassis.util.pagination import cursor_after, decode, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
@@ -28,9 +30,8 @@ from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import answer_day
 
 
-def get_request_form(tx: Transaction, number: str) -> dict[str, Any]:
-    """Return the data for the page on which an officer asks for an opinion: whom they can ask, the default last day
-    (`until`), and the `latest` one if there is any. Raise the same errors as `commands.ask`."""
+def get_request_form(tx: Transaction, number: str) -> OpinionForm:
+    """Return the data for the page on which an officer asks for an opinion. Raise the errors of `commands.ask`."""
     case = store.load_case(tx.session, number) if is_case_number(number) else None
     if case is None:
         raise NotFound("case", str(number)[:64])
@@ -76,7 +77,7 @@ def people_in(listed: Collection[Opinion]) -> list[str]:
 
 def opinion_view(
     actor: Actor, case: Case, opinion: Opinion, names: Mapping[str, str], history: Sequence[Any]
-) -> dict[str, Any]:
+) -> OpinionView:
     """Return one question as staff see it. It has only the names of the reader's colleagues."""
     is_open = opinion.outcome is None
     given_at = opinion.ended_at if opinion.answer else None
@@ -101,29 +102,25 @@ def opinion_view(
     }
 
 
-def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> WorkRows:
     """List the cases on which the officer is asked for an opinion, the one that is due first at the top."""
     size, after = require_limit(limit), decode(cursor, _is_key)
     day, _, last = (after or "").partition(" ")
     position = (date.fromisoformat(day), last) if after else None
     rows = consultations.list_waiting(tx, whose(tx), position, size + 1)
-    return page(
-        rows,
-        size,
-        key=lambda row: f"{row[0].until} {row[0].id}",
-        view=lambda row: case_view(tx, row[1]) | {"opinion": _question_summary(row[0])},
-    )
+    items: list[WorkRow] = []
+    for opinion, case in rows[:size]:
+        request = OpinionRequest(
+            until=opinion.until.isoformat(), asked_from=opinion.asked_from, is_for_me=bool(opinion.officer)
+        )
+        items.append({**case_view(tx, case), "opinion": request})
+    return WorkRows(items=items, next=cursor_after(rows, size, lambda row: f"{row[0].until} {row[0].id}"))
 
 
 def whose(tx: Transaction) -> dict[str, Any]:
     """Return the values of `store.FOR_ME`."""
     me = conflict_values(tx.actor)
     return {**department_values(tx.actor), "area": area_of(tx.actor), **me}
-
-
-def _question_summary(opinion: Opinion) -> dict[str, Any]:
-    """Return what the list says of a question. It leaves out the text, because that may name the applicant."""
-    return {"until": opinion.until.isoformat(), "asked_from": opinion.asked_from, "is_for_me": bool(opinion.officer)}
 
 
 def _is_key(key: str) -> bool:

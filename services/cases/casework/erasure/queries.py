@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
 from chassis.domain.responses.erasures import Erasures, ErasureView, TargetView
 from chassis.domain.responses.notices import Notice
-from chassis.util.pagination import decode, page, require_limit
+from chassis.domain.responses.worklist import WorkRow, WorkRows
+from chassis.util.pagination import cursor_after, decode, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from services.cases.casework.erasure import answer_copies, result_copies, store
@@ -52,11 +52,12 @@ def get_erasures(tx: Transaction, number: str, name: str | None = None) -> Erasu
     )
 
 
-def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> WorkRows:
     """List the department's cases in which an erasure waits. The caller has checked that the actor is an officer."""
     size = require_limit(limit)
     rows = store.list_waiting_cases(tx.session, tx.actor, decode(cursor, is_case_number) or "", size + 1)
-    return page(rows, size, key=lambda case: case.number, view=lambda case: case_view(tx, case))
+    items: list[WorkRow] = [{**case_view(tx, case)} for case in rows[:size]]
+    return WorkRows(items=items, next=cursor_after(rows, size, lambda case: case.number))
 
 
 def _describe_file(tx: Transaction, target: FileTarget, erasures: Sequence[Erasure]) -> TargetView:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import Any, Final
+from typing import Final
 
 from chassis.db import rate_limits
 from chassis.db.cooldown_keys import key_of
 from chassis.db.rate_limits import Bucket, Rule
+from chassis.domain.responses.progress import ProgressView
 from onehall.contracts import access
 from onehall.contracts.errors import NotFound
 from services.cases.casework.progress.queries import describe_progress
@@ -22,7 +23,7 @@ PROGRESS_CLERK: Final = Rule("progress-clerk", 30, timedelta(minutes=1))
 """The rate limit for cases of other halls whose progress one clerk reads."""
 
 
-def get_progress_by_number(tx: Transaction, number: str) -> dict[str, Any]:
+def get_progress_by_number(tx: Transaction, number: str) -> ProgressView:
     """Return the progress to whoever may open the case, and to the clerks of other halls. Raise `TooManyAttempts`."""
     case = case_store.load_case(tx.session, number) if is_case_number(number) else None
     if case is None:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final, TypedDict
+from typing import Final
 
 from sqlalchemy import text
 
+from chassis.domain.responses.progress import Standing
 from services.cases.core.transaction import Transaction
 
 _LOAD: Final = text(
@@ -17,19 +18,10 @@ _LOAD: Final = text(
 )
 
 
-class ExternalStanding(TypedDict):
-    status: str
-    """A removed case has `removed`, so that no message about its status is still true."""
-    decision: str | None
-    office: dict[str, str]
-    """The name of the site."""
-    is_external: bool
-
-
-def list_external_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, ExternalStanding]:
+def list_external_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, Standing]:
     """The caller checks who asks. Unknown numbers are left out."""
     found = {}
     for row in tx.session.execute(_LOAD, {"numbers": list(numbers)}):
         name = row.name or {}
-        found[row.number] = ExternalStanding(status=row.status, decision=row.decision, office=name, is_external=True)
+        found[row.number] = Standing(status=row.status, decision=row.decision, office=name, is_external=True)
     return found

@@ -6,8 +6,7 @@ case, and sends the response to `rating`.
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.responses.encounters import CaseEncounters, EncounterEntry
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from onehall.contracts.encounters import CLOSING, EXTERNAL_CHANNEL, EXTERNAL_SEQUENCE, is_encounter
@@ -29,7 +28,7 @@ from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import undone_in
 
 
-def get_encounters(tx: Transaction, number: str) -> dict[str, Any]:
+def get_encounters(tx: Transaction, number: str) -> CaseEncounters:
     """Return the encounters of a case that the actor may see. The access is logged if the reader is not the
     applicant."""
     case = store.load_case(tx.session, number) if is_case_number(number) else None
@@ -45,7 +44,7 @@ def get_encounters(tx: Transaction, number: str) -> dict[str, Any]:
 
 def look_up_encounters(
     tx: Transaction, keys: ProgressKeys, number: object, code: object
-) -> dict[str, Any] | ServiceError:
+) -> CaseEncounters | ServiceError:
     """Return the encounters of the case that the code opens, or an error.
 
     The caller raises the error after the commit, because the failed attempt must be counted.
@@ -54,7 +53,7 @@ def look_up_encounters(
     return found if isinstance(found, ServiceError) else _encounters(tx, found, is_by_code=True)
 
 
-def get_invited_encounters(tx: Transaction, number: str, applicant: str) -> dict[str, Any]:
+def get_invited_encounters(tx: Transaction, number: str, applicant: str) -> CaseEncounters:
     """Return the encounters of an external case, whose applicant has replied to the invitation. Such a case has no
     code, so only the platform's own process may ask."""
     if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
@@ -65,13 +64,19 @@ def get_invited_encounters(tx: Transaction, number: str, applicant: str) -> dict
     return _describe_external(tx, case, is_by_code=True)
 
 
-def _describe_external(tx: Transaction, case: ExternalCase, *, is_by_code: bool) -> dict[str, Any]:
+def _describe_external(tx: Transaction, case: ExternalCase, *, is_by_code: bool) -> CaseEncounters:
     """Return what `encounters_view` returns of other cases. Only the first closing can be rated."""
     encounters = []
     if case.closed_at is not None:
-        closing = {"sequence": EXTERNAL_SEQUENCE, "event": CLOSING, "at": time_view(case.closed_at)}
-        served = {"channel": EXTERNAL_CHANNEL, "hall": None, "responsible": find_current(tx.session, case)}
-        encounters.append(closing | served)
+        closing = EncounterEntry(
+            sequence=EXTERNAL_SEQUENCE,
+            event=CLOSING,
+            at=time_view(case.closed_at),
+            channel=EXTERNAL_CHANNEL,
+            hall=None,
+            responsible=find_current(tx.session, case),
+        )
+        encounters.append(closing)
     return {
         "number": case.number,
         "item": case.item,
@@ -86,7 +91,7 @@ def _describe_external(tx: Transaction, case: ExternalCase, *, is_by_code: bool)
     }
 
 
-def _encounters(tx: Transaction, case: Case, *, is_by_code: bool) -> dict[str, Any]:
+def _encounters(tx: Transaction, case: Case, *, is_by_code: bool) -> CaseEncounters:
     name = tx.item(case.item, case.item_version).name
     history = store.load_history(tx, case.number)
     undone = undone_in(history)

@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from copy import copy
 from functools import lru_cache
-from typing import Any
 
 from chassis.db import rate_limits
 from chassis.domain.responses.cases import CaseView
+from chassis.domain.responses.encounters import CaseEncounters
+from chassis.domain.responses.progress import ProgressCode, ProgressView, Standing
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from onehall.contracts.errors import ServiceError
-from services.cases.casework.progress import by_number, commands, queries, rateable_encounters, tool_calls
+from services.cases.casework.progress import by_number, commands, queries, rateable_encounters, standing, tool_calls
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core import clerk_reach
 from services.cases.core.base import CasesBase, rpc_in_transaction
@@ -20,7 +21,7 @@ from services.cases.core.transaction import Transaction
 
 class ProgressEntrypoints(CasesBase):
     @rpc
-    def get_progress(self, number: str, code: str) -> dict[str, Any]:
+    def get_progress(self, number: str, code: str) -> ProgressView:
         keys = self._progress_keys()
         with self.transaction() as tx:
             found = queries.look_up(tx, keys, number, code)
@@ -29,7 +30,7 @@ class ProgressEntrypoints(CasesBase):
         return found
 
     @rpc
-    def get_progress_by_link(self, link: str) -> dict[str, Any]:
+    def get_progress_by_link(self, link: str) -> ProgressView:
         keys = self._progress_keys()
         with self.transaction() as tx:
             found = queries.follow_link(tx, keys, link)
@@ -48,7 +49,7 @@ class ProgressEntrypoints(CasesBase):
     get_invited_encounters = rpc_in_transaction(rateable_encounters.get_invited_encounters)
 
     @rpc
-    def get_encounters_by_code(self, number: str, code: str) -> dict[str, Any]:
+    def get_encounters_by_code(self, number: str, code: str) -> CaseEncounters:
         keys = self._progress_keys()
         with self.transaction() as tx:
             found = rateable_encounters.look_up_encounters(tx, keys, number, code)
@@ -57,13 +58,13 @@ class ProgressEntrypoints(CasesBase):
         return found
 
     @rpc
-    def list_standing(self, numbers: list[str]) -> dict[str, dict[str, Any]]:
+    def list_standing(self, numbers: list[str]) -> dict[str, Standing]:
         """Map the numbers of cases and joint cases to their current status."""
         with self.transaction() as tx:
-            return queries.list_for_messages(tx, self._progress_keys(), numbers)
+            return standing.list_for_messages(tx, self._progress_keys(), numbers)
 
     @rpc
-    def renew_progress_code(self, number: str) -> dict[str, Any]:
+    def renew_progress_code(self, number: str) -> ProgressCode:
         with self.transaction() as tx:
             return {"progress_code": commands.renew_code(tx, self._progress_keys(), number)}
 

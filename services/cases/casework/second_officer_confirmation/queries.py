@@ -5,10 +5,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
-from typing import Any, Final, TypedDict
+from typing import Any, Final
 
+from chassis.domain.responses.casework import SecondOfficerRequest, SecondOfficerView
+from chassis.domain.responses.worklist import WorkRow, WorkRows
 from chassis.domain.text_placeholders import UNREADABLE
-from chassis.util.pagination import decode_timestamp, page, require_limit
+from chassis.util.pagination import cursor_after, decode_timestamp, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import NotPermitted
 from services.cases.core.handling import assignable_officers
@@ -40,10 +42,6 @@ def waiting_of(tx: Transaction, case: Case) -> Request | None:
     return store.load_waiting(tx, case.number) if is_possible else None
 
 
-class SecondOfficerField(TypedDict, total=False):
-    second_officer: dict[str, Any]
-
-
 def shared_view(
     tx: Transaction,
     case: Case,
@@ -52,18 +50,18 @@ def shared_view(
     *,
     actions: Collection[str],
     may_check: bool,
-) -> SecondOfficerField:
+) -> SecondOfficerView | None:
     """Return for which actions the reader needs a colleague, and the open request. `actions` are those that the reader
     may do alone, and `may_check` says whether they may record the check of a declaration."""
     if case.status != states.CLOSED or states.OFFICER not in roles.roles_of(tx.actor, case):
-        return {}
+        return None
     needed = [REOPEN] if REOPEN not in actions else []
     if may_check and needs_second_officer(tx, case, UNTRUE):
         needed.append(UNTRUE)
-    return {"second_officer": {"needed_for": needed, "request": request and _request_view(tx, case, request, names)}}
+    return SecondOfficerView(needed_for=needed, request=_request_view(tx, case, request, names) if request else None)
 
 
-def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> WorkRows:
     """List the cases of the officer's department for which somebody waits for a colleague, the oldest request first.
 
     Raise `NotPermitted` for anybody but officers.
@@ -73,15 +71,14 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
     size = require_limit(limit)
     rows = store.list_waiting(tx, decode_timestamp(cursor, is_case_number), size + 1)
     names = assignable_officers.names_of(tx, (request.asked_by for request, _ in rows))
-    return page(
-        rows,
-        size,
-        key=lambda row: f"{row[0].asked_at.isoformat()} {row[0].number}",
-        view=lambda row: case_view(tx, row[1]) | {"request": _request_view(tx, row[1], row[0], names)},
-    )
+    items: list[WorkRow] = []
+    for request, case in rows[:size]:
+        items.append({**case_view(tx, case), "request": _request_view(tx, case, request, names)})
+    following = cursor_after(rows, size, lambda row: f"{row[0].asked_at.isoformat()} {row[0].number}")
+    return WorkRows(items=items, next=following)
 
 
-def _request_view(tx: Transaction, case: Case, request: Request, names: Mapping[str, str]) -> dict[str, Any]:
+def _request_view(tx: Transaction, case: Case, request: Request, names: Mapping[str, str]) -> SecondOfficerRequest:
     is_own = request.asked_by == tx.actor.hand
     requirement = find_requirement(tx, case)
     is_colleague = not is_own and roles.is_competent(tx.actor, case)

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.responses.casework import NewSecondOfficerRequest
 from chassis.runtime.rpc import rpc
 from services.cases.casework.second_officer_confirmation import commands, queries
 from services.cases.core.base import CasesBase, rpc_in_transaction
@@ -22,7 +21,7 @@ class SecondOfficerEntrypoints(CasesBase):
         note: str | None = None,
         versions: list[int] | str | None = None,
         name: str | None = None,
-    ) -> dict[str, Any]:
+    ) -> NewSecondOfficerRequest:
         """Ask a colleague to confirm an action (`second_officer.domain.ACTIONS`). Return the `id` of the request.
 
         `name` is the officer's, because the colleague reads who asks.

@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import Final
 
 from chassis.domain.responses.proposals import ProposalStep, ProposalView, ProposedDecision
+from chassis.domain.responses.results import ResultDays
 from chassis.util.timestamps import time_view
 from onehall.contracts.approval_warnings import CANCELLED_BEFORE, EARLIER_CASE, GRANTED_BEFORE, REVOKED_BEFORE
 from services.cases.casework.signing import access
@@ -70,7 +71,7 @@ class ProposalPresenter:
         decision = content.decision
         details = content.request.details
         today = filing_day(self._tx.now)
-        days = {
+        days: ResultDays = {
             "issued_on": today.isoformat(),
             "valid_from": decision.term.find_first_day(today),
             "valid_until": decision.term.find_last_day(today),

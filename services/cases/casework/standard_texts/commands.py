@@ -6,6 +6,7 @@ import uuid
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.responses.casework import StandardText
 from onehall.contracts.errors import InvalidInput, NotFound, TextChanged, VersionNeeded
 from services.cases.casework.standard_texts import domain, store
 from services.cases.casework.standard_texts.content import Content, read
@@ -16,7 +17,7 @@ from services.cases.rules import validation
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
 
 
-def add_text(tx: Transaction, text_id: str, fields: Mapping[str, Any]) -> dict[str, Any]:
+def add_text(tx: Transaction, text_id: str, fields: Mapping[str, Any]) -> StandardText:
     """Add a text. The caller creates its id, so that a form that is sent twice adds only one text."""
     department = domain.require_writer(tx.actor)
     content = read(fields, tx.catalogue, department)
@@ -33,7 +34,7 @@ def add_text(tx: Transaction, text_id: str, fields: Mapping[str, Any]) -> dict[s
     return get_text(tx, known)
 
 
-def change_text(tx: Transaction, text_id: str, versions: Versions, fields: Mapping[str, Any]) -> dict[str, Any]:
+def change_text(tx: Transaction, text_id: str, versions: Versions, fields: Mapping[str, Any]) -> StandardText:
     """Change a text. `versions` are the revisions that the caller has read, as in `If-Match` (RFC 9110, 13.1.1).
 
     Raise `TextChanged` if somebody else has changed it since, unless the saved text equals the new one already.

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from chassis.domain.responses.casework import OfferedText, StandardText, StandardTextList
 from chassis.util.timestamps import time_view
 from onehall.contracts import typed
 from onehall.contracts.errors import NotFound
@@ -13,11 +14,10 @@ from services.cases.core import draft_access
 from services.cases.core.transaction import Transaction
 
 
-def list_texts(tx: Transaction, q: str | None = None, used_for: str | None = None) -> dict[str, Any]:
+def list_texts(tx: Transaction, q: str | None = None, used_for: str | None = None) -> StandardTextList:
     """List the texts of the officer's department: first those for single service items, then those that fit all.
 
-    `used_for` limits the list to texts for this purpose, and `q` to texts that contain each of its words. `may_write`
-    says whether the officer may change them.
+    `used_for` limits the list to texts for this purpose, and `q` to texts that contain each of its words.
     """
     rows = store.list_of_department(tx.session, domain.require_reader(tx.actor))
     # the copy of a service has its texts before it is published
@@ -29,7 +29,7 @@ def list_texts(tx: Transaction, q: str | None = None, used_for: str | None = Non
     return {"items": found, "next": None, "may_write": domain.may_write(tx.actor)}
 
 
-def get_text(tx: Transaction, text_id: str) -> dict[str, Any]:
+def get_text(tx: Transaction, text_id: str) -> StandardText:
     department, known = domain.require_reader(tx.actor), draft_access.parse_id(text_id)
     row = store.find(tx.session, department, known) if known else None
     if row is None:
@@ -37,7 +37,7 @@ def get_text(tx: Transaction, text_id: str) -> dict[str, Any]:
     return view(tx, row)
 
 
-def list_for_answer(tx: Transaction, reader: str | None, writer: str | None) -> list[dict[str, Any]]:
+def list_for_answer(tx: Transaction, reader: str | None, writer: str | None) -> list[OfferedText]:
     """Return the texts with which an officer can answer a message. Each text is in the language of the message's
     `writer`, followed by the officer's own (`reader`) if that is another one."""
     if not tx.actor.has_role("officer"):
@@ -46,7 +46,7 @@ def list_for_answer(tx: Transaction, reader: str | None, writer: str | None) -> 
     return localize(rows, reader, writer)
 
 
-def localize(rows: Iterable[Mapping[str, Any]], reader: str | None, addressee: str | None) -> list[dict[str, Any]]:
+def localize(rows: Iterable[Mapping[str, Any]], reader: str | None, addressee: str | None) -> list[OfferedText]:
     """Return each text in the addressee's language, followed by the reader's. Those of one service item come first."""
     found = [(row["item"] is None, language_choice.title_for(row["texts"], reader), row) for row in rows]
     return [
@@ -60,12 +60,12 @@ def localize(rows: Iterable[Mapping[str, Any]], reader: str | None, addressee: s
     ]
 
 
-def _searchable_text(text: dict[str, Any]) -> str:
+def _searchable_text(text: StandardText) -> str:
     translations = [*text["texts"].values(), text["item_name"] or {}]
     return "\n".join(part for parts in translations for part in parts.values()).casefold()
 
 
-def view(tx: Transaction, row: Any) -> dict[str, Any]:
+def view(tx: Transaction, row: Any) -> StandardText:
     return {
         "id": row.id,
         "item": row.item,

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.responses.casework import AnswerChoices, DepartmentChoice
 from chassis.runtime.rpc import rpc
 from services.cases.casework.standard_texts import commands, queries
 from services.cases.catalogue import listing
@@ -16,7 +15,7 @@ class StandardTextEntrypoints(CasesBase):
     get_standard_text = rpc_in_transaction(queries.get_text)
 
     @rpc
-    def get_answer_choices(self, language: str | None = None, writer: str | None = None) -> dict[str, Any]:
+    def get_answer_choices(self, language: str | None = None, writer: str | None = None) -> AnswerChoices:
         """Return what officers can choose when they answer a message: standard texts, and departments to which they can
         pass it on.
 
@@ -25,7 +24,8 @@ class StandardTextEntrypoints(CasesBase):
         items = listing.list_items(self.catalogue, None, Filter(), None, 1, True)
         with self.transaction() as tx:
             texts = queries.list_for_answer(tx, language, writer)
-        return {"texts": texts, "departments": items["facets"]["department"]}
+        departments = [DepartmentChoice(code=each["code"], name=each["name"]) for each in items["facets"]["department"]]
+        return AnswerChoices(texts=texts, departments=departments)
 
     add_standard_text = rpc_in_transaction(commands.add_text)
     change_standard_text = rpc_in_transaction(commands.change_text)

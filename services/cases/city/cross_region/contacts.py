@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.domain.places import UNKNOWN, Contact, Hall
+from chassis.domain.responses.items import Contacts, ContactView, HallContact
 from onehall.contracts.region_code import RegionCode
 from onehall.contracts.regions import is_within
 from onehall.contracts.telephones import telephone
@@ -19,7 +20,7 @@ _MAX_HALLS: Final = 5
 _PHONE_SEPARATOR: Final = re.compile("[、；;，,/]")
 
 
-def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
+def contacts_of(places: Places, department: str, region: str) -> Contacts:
     """Return `office` (address, phone and hours of the department in this region) and `halls`, the nearest first.
 
     If the department has no phone number of its own, `office` has the number of the nearest hall. Values that the
@@ -36,7 +37,7 @@ def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
     return {"office": _contact_view(contact), "halls": [_hall_view(each) for each in halls[:_MAX_HALLS]]}
 
 
-def contacts_of_case(places: Places, case: Case, item: ServiceItem | None = None) -> dict[str, Any]:
+def contacts_of_case(places: Places, case: Case, item: ServiceItem | None = None) -> Contacts:
     """Return the contacts of a case, as `contacts_of` does. `halls` are where the applicant collects the result.
 
     If a hall took the case for another region, the result is collected at that hall, because the paper documents go
@@ -47,7 +48,9 @@ def contacts_of_case(places: Places, case: Case, item: ServiceItem | None = None
     if item and is_with_items_office(places, case, item) and not found["office"]["phone"]:
         found["office"]["phone"] = _find_guide_phone(item.description.get("guide", {}))
     filed = places.halls.get(case.filed_hall or "")
-    return found | {"halls": [_hall_view(filed)]} if filed and not filed.is_closed else found
+    if filed and not filed.is_closed:
+        found["halls"] = [_hall_view(filed)]
+    return found
 
 
 def is_with_items_office(places: Places, case: Case, item: ServiceItem) -> bool:
@@ -69,9 +72,9 @@ def _find_guide_phone(guide: Mapping[str, Any]) -> str | None:
     return None
 
 
-def _hall_view(hall: Hall) -> dict[str, Any]:
-    return {"code": hall.code, "name": hall.name} | _contact_view(hall.contact)
+def _hall_view(hall: Hall) -> HallContact:
+    return {"code": hall.code, "name": hall.name, **_contact_view(hall.contact)}
 
 
-def _contact_view(contact: Contact) -> dict[str, Any]:
+def _contact_view(contact: Contact) -> ContactView:
     return {"address": contact.address, "phone": contact.phone, "hours": contact.hours}

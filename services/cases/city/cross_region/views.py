@@ -4,8 +4,9 @@ who may see the case."""
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import Final
 
+from chassis.domain.responses.case_file import Crossing, PaperHandover, PaperHolder
 from chassis.domain.responses.cases import HistoryEntry
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.rules.workflow.case import Case
@@ -15,13 +16,10 @@ APPLICANT: Final = "applicant"
 TRAIL: Final = ("case.passed-on", "case.papers-received", "case.papers-returned")
 
 
-def cross_region_view(case: Case, history: Sequence[HistoryEntry], places: Places) -> dict[str, Any] | None:
+def cross_region_view(case: Case, history: Sequence[HistoryEntry], places: Places) -> Crossing | None:
     """Return where the paper documents of a case are, and who passed them on.
 
     Return None for a case that was not filed in another region.
-
-    `papers` is `at-hall`, `under-way`, `received` or `returned`. `trail` has one entry for each handover, with giver
-    and taker. `checks` say how the counter verified the applicant's identity (`contracts.actors.CHECKS`).
     """
     if case.papers is None:
         return None
@@ -36,7 +34,7 @@ def cross_region_view(case: Case, history: Sequence[HistoryEntry], places: Place
     }
 
 
-def _entry(entry: HistoryEntry, places: Places) -> dict[str, Any]:
+def _entry(entry: HistoryEntry, places: Places) -> PaperHandover:
     details = entry.get("details") or {}
     giver = _party_view(details.get("giver", APPLICANT if entry["event"] == FILED else "-"), places)
     taker = _party_view(details.get("taker", entry.get("hall") or "-"), places)
@@ -56,7 +54,7 @@ def _entry(entry: HistoryEntry, places: Places) -> dict[str, Any]:
     }
 
 
-def _party_view(code: str, places: Places) -> dict[str, Any]:
+def _party_view(code: str, places: Places) -> PaperHolder:
     """Return a hall with its code and name. For a department there is only the code, because the gateway adds the
     name."""
     hall = places.halls.get(code)

@@ -15,6 +15,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
+from chassis.domain.responses.cases import RepeatView
 from chassis.domain.responses.earlier_cases import OtherCase
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import InvalidInput
@@ -103,7 +104,7 @@ def list_same_invoices(catalogue: Catalogue, code: str) -> list[ServiceItem]:
     return [item for item in find_scope(catalogue, code).items if item.counts_once]
 
 
-def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, Any]]:
+def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[RepeatView]:
     """List the other cases that have the same answers as this one. Only staff and API clients of the case's departments
     get any.
 
@@ -135,7 +136,7 @@ def _counted_in(tx: Transaction, code: str, form: Mapping[str, Any]) -> Iterator
         yield from domain.restate_invoices(domain.counted_in(tx.catalogue.get(code).description, form), series)
 
 
-def list_typed(tx: Transaction, code: str, form: object, draft: str) -> list[dict[str, Any]]:
+def list_typed(tx: Transaction, code: str, form: object, draft: str) -> list[RepeatView]:
     """List the cases that have the same answers as a form that is about to be filed at a counter.
 
     `draft` is the id of its draft. The form of a joint item counts for each part that it files. Only a clerk who acts
@@ -160,7 +161,7 @@ def _counted_in_typed(tx: Transaction, item: ServiceItem, form: Mapping[str, Any
                 yield Counted(tuple(part.fields.get(name, name) for name in each.answers), each.text, each.is_invoice)
 
 
-def find_repeated(tx: Transaction, cases: Sequence[Case]) -> dict[str, list[dict[str, Any]]]:
+def find_repeated(tx: Transaction, cases: Sequence[Case]) -> dict[str, list[RepeatView]]:
     """Map the numbers of cases to the other cases that have the same answers. Cases without any are left out. The
     actor must be allowed to see these cases. This is for lists, so it skips an unreadable case, which nobody can
     approve."""
@@ -194,7 +195,7 @@ def _by_hash(tx: Transaction, counted: Iterable[Counted]) -> dict[str, tuple[str
 
 def _find(
     tx: Transaction, counted: Iterable[Counted], *, but: Sequence[str], joint: Sequence[str] = ()
-) -> list[dict[str, Any]]:
+) -> list[RepeatView]:
     fields_by_hash = _by_hash(tx, counted)
     if not fields_by_hash:
         return []
@@ -237,7 +238,7 @@ def describe_office(tx: Transaction, case: Case) -> OtherCase:
     }
 
 
-def _view(tx: Transaction, case: Case, found: Duplicate, answers: list[str]) -> dict[str, Any]:
+def _view(tx: Transaction, case: Case, found: Duplicate, answers: list[str]) -> RepeatView:
     """Return what the reader may know about another case."""
     office = describe_office(tx, case)
     may_open = office["may_open"]

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from typing import cast
-
 from chassis.domain.responses.external_cases import ExternalCaseList, ExternalCaseView
-from chassis.util.pagination import decode_timestamp, page, require_limit
+from chassis.util.pagination import cursor_after, decode_timestamp, require_limit
 from onehall.contracts.access import CASE
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
@@ -44,8 +42,8 @@ def list_cases(tx: Transaction, cursor: str | None, limit: int | None) -> Extern
     """List the cases of the actor, or of the person for whom they act. The last changed comes first."""
     size = require_limit(limit)
     rows = store.list_page(tx.session, _get_scope(tx.actor), decode_timestamp(cursor, is_case_number), size + 1)
-    listed = page(rows, size, key=_get_position, view=lambda row: views.describe_row(tx, row))
-    return cast("ExternalCaseList", listed)
+    items = [views.describe_row(tx, row) for row in rows[:size]]
+    return ExternalCaseList(items=items, next=cursor_after(rows, size, _get_position))
 
 
 def _get_position(row: store.ListedRow) -> str:

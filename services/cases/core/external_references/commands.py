@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.responses.cases import CaseReferences
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.cases.core import store as cases
 from services.cases.core.external_references import store
@@ -14,7 +13,7 @@ from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
 
 
-def add_reference(tx: Transaction, number: str, reference: object) -> dict[str, Any]:
+def add_reference(tx: Transaction, number: str, reference: object) -> CaseReferences:
     """Save the number that a department's system has for a case. A repeated request changes nothing. Return all numbers
     that others have for the case.
 

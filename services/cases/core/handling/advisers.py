@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Final
 
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.responses.casework import NamedOfficer
 from services.cases.core.authorization_sql import IS_IMPARTIAL
 from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN, IN_TOWNSHIP
 from services.cases.core.handling.staff_names import in_order
@@ -31,10 +32,9 @@ _ADVISERS: Final = Prepared(
 
 @dataclass(frozen=True, slots=True)
 class Advisers:
-    """The officers of the reader's own department, each with `subject` and `name`, and the codes of other
-    departments."""
+    """The officers of the reader's own department, and the codes of other departments."""
 
-    colleagues: list[dict[str, Any]]
+    colleagues: list[NamedOfficer]
     departments: list[str]
 
 

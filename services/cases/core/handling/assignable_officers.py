@@ -18,6 +18,7 @@ from chassis.db.database import after_commit
 from chassis.db.pipelining import with_next
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import department_values, in_department
+from chassis.domain.responses.casework import WorkingSystem
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import SYSTEM_SUBJECT, Actor
 from onehall.contracts.errors import Fault, InvalidInput
@@ -254,17 +255,14 @@ def with_system(change: Change) -> Change:
     return replace(change, case=replace(change.case, system=change.case.assignee))
 
 
-class SystemField(TypedDict, total=False):
-    system: dict[str, Any]
-
-
-def system_view(tx: Transaction, case: Case) -> SystemField:
-    """Return which system works on the case, and when it last called. Return nothing if no system does."""
+def describe_system(tx: Transaction, case: Case) -> WorkingSystem | None:
+    """Return which system works on the case, and when it last called. Return None if no system does."""
     if not case.is_with_system or case.status not in OPEN:
-        return {}
+        return None
     found = tx.session.execute(_SYSTEM, {"system": case.system}).one_or_none()
-    called_at = time_view(found.seen_at) if found else None
-    return {"system": {"subject": case.system, "name": found.name if found else case.system, "called_at": called_at}}
+    if found is None:
+        return WorkingSystem(subject=case.system, name=case.system, called_at=None)
+    return WorkingSystem(subject=case.system, name=found.name, called_at=time_view(found.seen_at))
 
 
 def list_takers(tx: Transaction, numbers: Collection[str], accounts: Collection[str]) -> dict[str, dict[str, bool]]:

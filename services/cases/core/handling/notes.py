@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.responses.casework import CaseNote
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
@@ -102,7 +103,7 @@ def may_read(actor: Actor, case: Case) -> bool:
     return is_with_actor or not set(parts).isdisjoint(states.STAFF)
 
 
-def notes_for(tx: Transaction, case: Case) -> list[dict[str, Any]]:
+def notes_for(tx: Transaction, case: Case) -> list[CaseNote]:
     """Return the notes of a case, the oldest first, or none if the reader may not see them.
 
     `name` is the name of the note's author. It is only given for colleagues in the reader's own department.

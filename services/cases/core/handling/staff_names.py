@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import Any, Final
 
+from chassis.domain.responses.casework import NamedOfficer
 from chassis.util.chinese_scripts import name_in_pinyin
 
 DISAMBIGUATED_NAME: Final = """
@@ -19,15 +20,17 @@ DISAMBIGUATED_NAME: Final = """
 """The SQL expression for the name of one officer. `staff` is their row in `case_staff`."""
 
 
-def in_order(staff: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Sort officers as a phone book does: by the pinyin of their names. Each of them has `subject`, `name` and
-    `username`. The result has no `username`; it is a part of the name if somebody else has the same name."""
-    listed = sorted((dict(each) for each in staff), key=lambda each: (*_sort_key(each["name"]), each["subject"]))
-    name_counts = Counter(each["name"] for each in listed)
-    for each in listed:
-        username = each.pop("username")
-        if name_counts[each["name"]] > 1 and username:
-            each["name"] += f" ({username})"
+def in_order(staff: Iterable[Mapping[str, Any]]) -> list[NamedOfficer]:
+    """Sort officers as a phone book does: by the pinyin of their names. Each row has `subject`, `name` and `username`.
+    The `username` becomes a part of the name if somebody else has the same name."""
+    rows = sorted(staff, key=lambda row: (*_sort_key(row["name"]), row["subject"]))
+    name_counts = Counter(row["name"] for row in rows)
+    listed = []
+    for row in rows:
+        name = row["name"]
+        if name_counts[name] > 1 and row["username"]:
+            name += f" ({row['username']})"
+        listed.append(NamedOfficer(subject=row["subject"], name=name))
     return listed
 
 

@@ -9,9 +9,9 @@ from __future__ import annotations
 
 import uuid
 from dataclasses import replace
-from typing import Any
 
 from chassis.db.cooldown_keys import key_of
+from chassis.domain.responses.documents import StoredAttachment
 from onehall.contracts.errors import (
     ActionNotAllowed,
     IdempotencyKeyReused,
@@ -46,7 +46,7 @@ def begin_attachment(
     metadata: str | None = None,
     idempotency_key: str | None = None,
     is_reused: bool = False,
-) -> dict[str, Any]:
+) -> StoredAttachment:
     """Reserve room for a file of at most `length` bytes, for a document of a draft or of an open case.
 
     `metadata` is what the client says about the upload. `get_upload` returns it unchanged. If the same file is sent

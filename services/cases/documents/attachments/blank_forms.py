@@ -10,6 +10,7 @@ from datetime import timedelta
 from typing import Any, Final, TypedDict
 
 from chassis.domain.responses.item_opening import ServiceForm
+from chassis.domain.responses.open_data import ItemDescription
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MAX_BYTES, OFD
 from onehall.contracts.regions import is_competent
@@ -30,7 +31,7 @@ GRACE: Final = timedelta(hours=1)
 class ItemForms(TypedDict):
     code: str
     name: dict[str, str]
-    documents: list[dict[str, Any]]
+    documents: list[ItemDescription]
     types: list[str]
 
 

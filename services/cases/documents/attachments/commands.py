@@ -11,7 +11,7 @@ from typing import Any
 
 from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.domain.responses.documents import AttachmentView
+from chassis.domain.responses.documents import AttachmentView, StoredAttachment
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import (
     ActionNotAllowed,
@@ -62,7 +62,7 @@ def receive_part(
     length: int,
     is_last: bool = False,
     outcome: dict[str, Any] | None = None,
-) -> dict[str, Any]:
+) -> StoredAttachment:
     """Record that the bytes from `offset` on are stored in the object `part`.
 
     Raise `UploadMoved` if the bytes before `offset` are not all that has been received, for example because another
@@ -82,7 +82,7 @@ def save_part(
     *,
     is_last: bool,
     outcome: dict[str, Any] | None,
-) -> dict[str, Any]:
+) -> StoredAttachment:
     """Do what `receive_part` does, also for a department's own system. The caller checks its official and case."""
     attachment = require_mine(tx, require(tx, attachment_id, for_update=True))
     if attachment.status != domain.UPLOADING or attachment.received != offset:
@@ -220,7 +220,7 @@ def require_named(
     return taken
 
 
-def take_unchecked(tx: Transaction) -> list[dict[str, Any]]:
+def take_unchecked(tx: Transaction) -> list[StoredAttachment]:
     """Lease files whose check was interrupted or must be repeated, and return them. Nobody else gets them until the
     lease ends."""
     _require_platform(tx.actor)

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from chassis.domain.responses.documents import StoredAttachment
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, private_files, reusable_files, store
@@ -20,7 +21,7 @@ class FileToCopy:
     rules: domain.Document
     document_name: dict[str, str]
 
-    def describe_for_gateway(self) -> dict[str, Any]:
+    def describe_for_gateway(self) -> StoredAttachment:
         return to_check_view(self.file, self.rules) | {"is_reused": True}
 
 

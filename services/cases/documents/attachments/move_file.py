@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from chassis.domain.responses.documents import AttachmentView
+from chassis.domain.responses.documents import AttachmentView, StoredAttachment
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from onehall.contracts.events import CaseDocumentMoved
@@ -37,7 +37,7 @@ class _Move:
     role: Actor | None = None
 
 
-def get_attachment_for(tx: Transaction, attachment_id: str, document: str) -> dict[str, Any]:
+def get_attachment_for(tx: Transaction, attachment_id: str, document: str) -> StoredAttachment:
     """Return what the gateway needs to check a file by the rules of another `document`. Raise the errors of
     `move_attachment`."""
     move = _require_movable(tx, require(tx, attachment_id), document)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
 from sqlalchemy import text
 
+from chassis.domain.responses.documents import StoredAttachment
 from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts import access as access_terms
 from onehall.contracts.errors import ActionNotAllowed, NotFound
@@ -31,7 +32,7 @@ _TRANSFERRED: Final = text(
 )
 
 
-def get_upload(tx: Transaction, attachment_id: str, *, with_metadata: bool = False) -> dict[str, Any]:
+def get_upload(tx: Transaction, attachment_id: str, *, with_metadata: bool = False) -> StoredAttachment:
     """Return the status of an upload of the actor's own, and how many bytes have been received."""
     upload = to_check_view(access.require_mine(tx, access.require(tx, attachment_id)), None)
     if with_metadata:
@@ -39,7 +40,7 @@ def get_upload(tx: Transaction, attachment_id: str, *, with_metadata: bool = Fal
     return upload
 
 
-def get_attachment(tx: Transaction, attachment_id: str, purpose: str | None = None) -> dict[str, Any]:
+def get_attachment(tx: Transaction, attachment_id: str, purpose: str | None = None) -> StoredAttachment:
     """Return what the gateway needs to serve a file. The access is logged if the reader is not the applicant.
 
     Raise `ActionNotAllowed` if the file is unchecked or refused: nobody may read it then.

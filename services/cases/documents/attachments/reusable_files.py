@@ -9,9 +9,10 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 from functools import cached_property
-from typing import Any, Final
+from typing import Final
 
 from chassis.db.database import Session
+from chassis.domain.responses.documents import StoredAttachment
 from onehall.contracts import access as access_terms
 from onehall.contracts.questions import Document
 from services.cases.catalogue.in_memory import ServiceItem
@@ -32,7 +33,7 @@ MAX_AGE: Final = timedelta(days=365)
 """How old a file may be to be offered again. The content of an older one may be outdated, like an old photo."""
 
 
-def list_reusable(tx: Transaction, upload_target: UploadTarget, subject: Subject) -> dict[str, list[dict[str, Any]]]:
+def list_reusable(tx: Transaction, upload_target: UploadTarget, subject: Subject) -> dict[str, list[StoredAttachment]]:
     """Map the documents of a draft or case to the files that were handed in for the same `subject` the last time.
 
     Somebody who acts for the person sees only files of the cases that their mandate covers. The access is logged.
@@ -48,7 +49,7 @@ def list_reusable(tx: Transaction, upload_target: UploadTarget, subject: Subject
         if document.source == "applicant" and not (document.for_each or document.own_in or document.is_filled_online)
     ]
     documents = domain.documents_of(description)
-    found: dict[str, list[dict[str, Any]]] = {}
+    found: dict[str, list[StoredAttachment]] = {}
     origins: dict[str, tuple[str | None, str]] = {}
     meaning = _Meanings(tx.session)
     scope = Scope(upload_target.applicant, tx.actor.mandate)
@@ -79,12 +80,12 @@ def list_reusable(tx: Transaction, upload_target: UploadTarget, subject: Subject
             if not is_same or origins.setdefault(document.code, (file.number, filed.code)) != (file.number, filed.code):
                 continue
             if file.sha256 not in rejected:
-                copy = to_check_view(replace(file, document=document.code), documents[document.code])
+                copy = to_check_view(replace(file, document=document.code, is_reused=True), documents[document.code])
                 found.setdefault(document.code, []).append(copy)
     if not found:
         return {}
     access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.DOCUMENT)
-    return {code: [file | {"is_reused": True} for file in files] for code, files in found.items()}
+    return found
 
 
 def is_same_document(filed: Document, wanted: Document) -> bool:

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from chassis.domain.responses.documents import AttachmentView
+from chassis.domain.responses.documents import AttachmentView, StoredAttachment
 from chassis.util.timestamps import time_view
 from onehall.contracts.files import DEFAULT_TYPES, MAX_BYTES
 from services.cases.documents.attachments import domain
@@ -42,13 +40,14 @@ def listed_view(attachment: Attachment, member: str | None) -> AttachmentView:
     return view
 
 
-def to_check_view(attachment: Attachment, document: Document | None) -> dict[str, Any]:
+def to_check_view(attachment: Attachment, document: Document | None) -> StoredAttachment:
     """Return an attachment for the gateway, which checks the file.
 
     The result includes the stored objects and the limits of the document for which the file was uploaded.
     """
-    return attachment_view(attachment) | {
-        "parts": [list(part) for part in attachment.parts],
+    return {
+        **attachment_view(attachment),
+        "parts": list(attachment.parts),
         "extension": attachment.extension,
         "types": list(document.types if document else DEFAULT_TYPES),
         "legacy_types": list(document.legacy_types if document else ()),

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Any
 
+from chassis.domain.responses.casework import DeclarationCheckView
+from chassis.domain.responses.worklist import WorkRow, WorkRows
 from chassis.domain.working_days import day_of
-from chassis.util.pagination import decode, page, require_limit
-from chassis.util.timestamps import time_view
+from chassis.util.pagination import cursor_after, decode, require_limit
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.declarations import store
@@ -16,7 +16,7 @@ from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.roles import is_competent
 
 
-def check_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
+def check_of(tx: Transaction, case: Case) -> DeclarationCheckView | None:
     """Return the deadline or the outcome of a case's check.
 
     `may_record` says whether the reader may enter the outcome.
@@ -27,21 +27,18 @@ def check_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
     return {
         "due_on": check.due_on.isoformat(),
         "outcome": check.outcome,
-        "checked_at": time_view(check.checked_at),
         "may_record": check.outcome is None and is_competent(tx.actor, case),
     }
 
 
-def list_to_check(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def list_to_check(tx: Transaction, cursor: str | None, limit: int | None) -> WorkRows:
     """List approved cases of the officer's department with unchecked declarations, by their deadline."""
     size, today = require_limit(limit), day_of(tx.now)
     rows = store.list_to_check(tx.session, tx.actor, _decode_cursor(cursor), size + 1)
-    return page(
-        rows,
-        size,
-        key=lambda row: f"{row[0].isoformat()} {row[1].number}",
-        view=lambda row: case_view(tx, row[1]) | {"check_by": row[0].isoformat(), "is_late": row[0] < today},
-    )
+    items: list[WorkRow] = []
+    for due_on, case in rows[:size]:
+        items.append({**case_view(tx, case), "check_by": due_on.isoformat(), "is_late": due_on < today})
+    return WorkRows(items=items, next=cursor_after(rows, size, lambda row: f"{row[0].isoformat()} {row[1].number}"))
 
 
 def _decode_cursor(cursor: str | None) -> tuple[date, str] | None:

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.responses.documents import DeclarationView
 from chassis.util.timestamps import time_view
 from services.cases.documents.declarations.domain import DECLARATION_TEXTS, Declaration
 
 
-def declaration_view(declaration: Declaration) -> dict[str, Any]:
+def declaration_view(declaration: Declaration, *, is_handed_in: bool) -> DeclarationView:
     """Return the declaration with the text that the applicant read."""
     return {
         "document": declaration.document,
@@ -18,4 +17,5 @@ def declaration_view(declaration: Declaration) -> dict[str, Any]:
         "channel": declaration.channel,
         "hall": declaration.hall,
         "is_demanded": declaration.demanded_at is not None,
+        "is_handed_in": is_handed_in,
     }

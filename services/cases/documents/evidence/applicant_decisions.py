@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.responses.evidence import EvidenceState
 from chassis.domain.working_days import day_of
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, VersionNeeded
 from onehall.contracts.events import CaseEvidenceUsed, CaseFormCorrected
@@ -20,6 +21,7 @@ from services.cases.documents.evidence.domain import CORRECT, Content, Evidence
 from services.cases.documents.evidence.form_comparison import save_check
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.evidence.source_requests_and_history import not_one_of, take_back
+from services.cases.documents.evidence.views import state_view
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.rules import validation
 from services.cases.rules.evidence_comparison import differences
@@ -28,7 +30,7 @@ from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
 
 
-def decide(tx: Transaction, number: str, document: object, act: object, reason: object = None) -> dict[str, Any]:
+def decide(tx: Transaction, number: str, document: object, act: object, reason: object = None) -> EvidenceState:
     """Record the applicant's decision: `use` or `decline` the evidence, or `withdraw` the consent.
 
     `reason` explains differences between the evidence and the form. In a joint case the decision also counts for other
@@ -56,7 +58,7 @@ def decide(tx: Transaction, number: str, document: object, act: object, reason: 
     for each, its_content in others:
         if part := cases.load_case_with_form(tx, each.number):
             _decide(tx, str(act), explanation, *part, each, its_content)
-    return {"id": evidence.id, "status": evidence.status}
+    return state_view(evidence)
 
 
 def _decide(
@@ -92,7 +94,7 @@ def _withdraw(tx: Transaction, case: Case, evidence: Evidence) -> Evidence:
     return take_back(tx, case, evidence, withdrawn, tx.actor)
 
 
-def correct_form(tx: Transaction, number: str, document: object, fields: object, versions: Versions) -> dict[str, Any]:
+def correct_form(tx: Transaction, number: str, document: object, fields: object, versions: Versions) -> EvidenceState:
     """Correct the applicant's form with the evidence: fields that differ get the values of the evidence.
 
     Nothing else changes in the form, so staff need not review the rest again. For other changes staff have to request a
@@ -114,7 +116,7 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
     if applicant_version_conflicts.is_done(
         applicant_version_conflicts.CORRECT_BY_EVIDENCE, unread
     ) and not _differing_of(fields, differing):
-        return {"id": evidence.id, "status": evidence.status}
+        return state_view(evidence)
     _require_read(
         case,
         applicant_version_conflicts.versions_read(
@@ -147,7 +149,7 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
         tx, case, CaseFormCorrected, tx.actor, document=evidence.document, fields=sorted(set(chosen)), **more
     )
     conditional_steps.follow_answers(tx, item, case)
-    return {"id": evidence.id, "status": evidence.status}
+    return state_view(evidence)
 
 
 def _differing_of(fields: object, differing: Mapping[str, str]) -> list[str]:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any
 
-from chassis.domain.responses.documents import ChoiceView, Way
+from chassis.domain.responses.evidence import ChoiceView, Way
 from onehall.contracts.actors import is_company
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.registry_kinds import is_listed, is_single, list_holder_keys

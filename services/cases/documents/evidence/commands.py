@@ -10,6 +10,7 @@ from typing import Any, Final
 from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import last_day, recalculated_data, with_revision
+from chassis.domain.responses.evidence import EvidenceState
 from chassis.domain.working_days import day_of, end_of
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import InvalidInput, NotFound
@@ -28,6 +29,7 @@ from services.cases.documents.evidence.source_requests_and_history import (
     lock_owner,
     take_back,
 )
+from services.cases.documents.evidence.views import state_view
 from services.cases.documents.evidence_sources import commands as source_commands
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
@@ -35,7 +37,7 @@ from services.cases.rules.workflow.case import Case
 CASE_ENDED: Final = "case-ended"
 
 
-def answer(tx: Transaction, evidence_id: object, said: Mapping[str, Any]) -> dict[str, Any]:
+def answer(tx: Transaction, evidence_id: object, said: Mapping[str, Any]) -> EvidenceState:
     """Save a source's answer to one request, sent by its API client or officer. `said` (a released RPC parameter) is
     the payload. A repeated answer changes nothing."""
     known = parse_id(evidence_id)
@@ -49,7 +51,7 @@ def answer(tx: Transaction, evidence_id: object, said: Mapping[str, Any]) -> dic
     source_answers.require_of_today(said, *found)
     evidence = take_answer(tx, found[0].id, given)
     source_commands.withdraw(tx.session, evidence.id, tx.now)
-    return {"id": evidence.id, "status": evidence.status}
+    return state_view(evidence)
 
 
 def take_answer(tx: Transaction, evidence_id: str, given: Answer) -> Evidence:

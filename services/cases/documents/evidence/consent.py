@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
+from chassis.domain.responses.evidence import EvidenceState
 from chassis.domain.working_days import day_of
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, names_holders
@@ -31,6 +32,7 @@ from services.cases.documents.evidence.source_requests_and_history import (
     new_of,
     require_source,
 )
+from services.cases.documents.evidence.views import state_view
 from services.cases.documents.evidence_sources.agreements import Allowed
 from services.cases.documents.results import queries as results
 from services.cases.rules.workflow import states
@@ -39,7 +41,7 @@ NO_AGREEMENT: Final = "no-agreement"
 """The reason why an organisation cannot be asked: no agreement covers the request."""
 
 
-def consent(tx: Transaction, number: str, document: object, choice: str | None = None) -> dict[str, Any]:
+def consent(tx: Transaction, number: str, document: object, choice: str | None = None) -> EvidenceState:
     """Record the applicant's consent for one document, and fetch it or ask its source.
 
     A repeated consent changes nothing, unless nothing was found, or the document belongs to previous answers: then the
@@ -57,7 +59,7 @@ def consent(tx: Transaction, number: str, document: object, choice: str | None =
         # a decided case keeps the evidence that its decision rests on, and may have been reopened since
         evidence = invalidation_on_form_change.end(tx, case, evidence)
     if evidence.status in domain.FETCHED:
-        return {"id": evidence.id, "status": evidence.status}
+        return state_view(evidence)
     is_for_all = joint_sharing.acts_for_all(tx.session, tx.actor, case)
 
     def ask(requested: Evidence, keys: Mapping[str, str]) -> Evidence:
@@ -76,7 +78,7 @@ def consent(tx: Transaction, number: str, document: object, choice: str | None =
         save_check(tx, item, form, evidence, content, None)
     if is_for_all:
         joint_sharing.share(tx, case.joint, tx.actor, evidence.id)
-    return {"id": evidence.id, "status": evidence.status}
+    return state_view(evidence)
 
 
 def fetch(

@@ -6,6 +6,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
+from chassis.domain.responses.evidence import FetchableDocument
+from chassis.domain.responses.items import NamedItem
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.joint_parts import parts_of
@@ -35,13 +37,13 @@ def askable(tx: Transaction, sources: Iterable[Source], item: str) -> list[Sourc
 
 def described(
     tx: Transaction, description: Mapping[str, Any], answers: Mapping[str, Any] | None = None
-) -> list[dict[str, Any]]:
+) -> list[FetchableDocument]:
     """Describe the documents of an item that can be fetched. The form and API clients use these descriptions.
 
     For a joint item these are the documents of parts that begin with the filing. Each entry lists the `items` that it
     serves, including parts that begin later and need the same document.
     """
-    offered: list[dict[str, Any]] = []
+    offered: list[FetchableDocument] = []
     for item, fields, is_later in items_of_form(tx.catalogue, description, answers):
         for view in _views(tx, item, fields):
             known = next((each for each in offered if _is_one(each, view, is_later=is_later)), None)
@@ -53,12 +55,12 @@ def described(
     return offered
 
 
-def _views(tx: Transaction, item: Mapping[str, Any], fields: Mapping[str, str]) -> Iterator[dict[str, Any]]:
+def _views(tx: Transaction, item: Mapping[str, Any], fields: Mapping[str, str]) -> Iterator[FetchableDocument]:
     names = {each["code"]: each["name"] for each in item["documents"]}
     for each in askable(tx, list_keyed_sources(item, tx.catalogue).values(), item["code"]):
         keys = [fields[key] if fields else key for key in each.keys.values() if not fields or key in fields]
-        view = views.source_view(each, tx.catalogue, names[each.document], keys)
-        yield view | {"items": [{"item": item["code"], "item_name": item["name"]}]}
+        served = [NamedItem(item=item["code"], item_name=item["name"])]
+        yield views.fetchable_view(each, tx.catalogue, names[each.document], keys, served)
 
 
 def _is_one(one: Mapping[str, Any], other: Mapping[str, Any], *, is_later: bool) -> bool:

@@ -16,6 +16,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
+from chassis.domain.responses.evidence import ComparedField, EvidenceCheck
 from chassis.util.chinese_scripts import to_simplified
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.evidence_kinds import all_kinds, names_holders
@@ -142,13 +143,13 @@ def reasons_of(session: Session, cipher: DataCipher, evidence: Iterable[Evidence
     }
 
 
-def view(compared: tuple[FieldComparison, ...], item: Mapping[str, Any], reason: str | None) -> dict[str, Any]:
+def view(compared: tuple[FieldComparison, ...], item: Mapping[str, Any], reason: str | None) -> EvidenceCheck:
     """Return the comparison as plain JSON.
 
     Each field has its `title` from the form, and in `values` the form's names for its choices.
     """
     properties = item["form"]["properties"]
-    fields = [
+    fields: list[ComparedField] = [
         {
             "field": each.field,
             "title": properties[each.field]["x-title"],

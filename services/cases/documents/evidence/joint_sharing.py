@@ -14,6 +14,8 @@ from typing import Any
 from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.domain.responses.items import NamedItem
+from chassis.domain.responses.joint_cases import UnseenEvidence, UnsettledEvidence
 from chassis.domain.working_days import day_of
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.questions import conditional_documents
@@ -81,7 +83,7 @@ def needs_of(tx: Transaction, joint: str) -> list[Need]:
 
 def also_for(
     tx: Transaction, needs: list[Need], case: Case, source: Source, form: Mapping[str, Any]
-) -> list[dict[str, Any]]:
+) -> list[NamedItem]:
     """Return the other parts that a consent to this document also covers."""
     identity = (source.paper, source.kind, source.code, Content(source.keys_in(form)))
     return [
@@ -93,7 +95,7 @@ def also_for(
     ]
 
 
-def list_unseen(tx: Transaction, joint: str) -> list[dict[str, Any]]:
+def list_unseen(tx: Transaction, joint: str) -> list[UnseenEvidence]:
     """List the evidence that the applicant has to view, each document once.
 
     `number` is the part where they view it; the decision counts for all parts.
@@ -111,14 +113,16 @@ def list_unseen(tx: Transaction, joint: str) -> list[dict[str, Any]]:
     ]
 
 
-def list_unsettled(tx: Transaction, joint: str, parts: Sequence[Part], there: Collection[str]) -> list[dict[str, Any]]:
+def list_unsettled(
+    tx: Transaction, joint: str, parts: Sequence[Part], there: Collection[str]
+) -> list[UnsettledEvidence]:
     """List documents that a department has, that an open part needs, and that were neither fetched nor handed in.
 
     `there` has the documents with files. Each document is listed once. `number` is the part where the applicant
     consents to fetching it, or hands it in.
     """
     statuses = store.list_statuses_of_joint(tx.session, joint)
-    found: dict[str, dict[str, Any]] = {}
+    found: dict[str, UnsettledEvidence] = {}
     items = resolved_items(tx, joint, parts)
     for each in joint_rules.progress(parts):
         if each.part.case is None or not each.is_open:

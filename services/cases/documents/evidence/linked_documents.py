@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from chassis.domain.responses.documents import Way
+from chassis.domain.responses.evidence import Way
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem

@@ -10,11 +10,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
-from typing import Any, Final
+from typing import Final
 
 from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
-from chassis.domain.responses.documents import ChoiceView
+from chassis.domain.responses.evidence import ChoiceView, EvidenceView, FieldLabels
 from onehall.contracts.records.documents import HOLDER_NAME, ListedDocument, list_facts
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import domain, reading, store, views
@@ -89,13 +89,24 @@ def open_content(tx: Transaction, evidence: Evidence, content: Content, case: Ca
     return reading.withhold_from_silent(tx, content, case)
 
 
-def describe_picked(tx: Transaction, evidence: Evidence, opened: Content, case: Case | None = None) -> dict[str, Any]:
-    """Return what to add to the view of evidence, whose content `open_content` has returned."""
-    view: dict[str, Any] = {}
-    if opened.picked and opened.fields:
-        view = {"is_from_list": True, "labels": list_labels(tx, evidence, opened.picked)}
-    elif opened.picked:
-        view = {"is_from_list": True, "is_withheld": True, "valid_until": None}
+def describe_opened(
+    tx: Transaction,
+    evidence: Evidence,
+    opened: Content,
+    case: Case | None = None,
+    may: Sequence[str] = (),
+    *,
+    is_shown: bool = True,
+) -> EvidenceView:
+    """Describe any evidence whose content `open_content` has returned (`views.evidence_view`)."""
+    view = views.evidence_view(evidence, opened, tx.catalogue, list(may), is_shown=is_shown)
+    if opened.picked:
+        view["is_from_list"] = True
+        if opened.fields:
+            view["labels"] = list_labels(tx, evidence, opened.picked)
+        else:
+            view["is_withheld"] = True
+            view["valid_until"] = None
     objection = opened.objection
     if objection and objection.is_from_list and reading.open_list(tx, evidence, opened, case):
         view["objection"] = views.objection_view(objection)
@@ -124,7 +135,7 @@ def describe_entries(tx: Transaction, evidence: Evidence, content: Content) -> l
     ]
 
 
-def list_labels(tx: Transaction, evidence: Evidence, entry: ListEntry) -> dict[str, Any]:
+def list_labels(tx: Transaction, evidence: Evidence, entry: ListEntry) -> FieldLabels:
     labels = views.list_labels(evidence.paper, tx.catalogue, entry["fields"])
     for name, label in entry["labels"].items():
         labels[name] = {"title": {"zh-Hans": label}, "values": {}}

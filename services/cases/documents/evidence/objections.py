@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.domain.responses.objections import MAX_NOTE, ROWS, Disputable, DisputedField, OwnObjection
+from chassis.domain.responses.evidence import Disputable, EvidenceView
+from chassis.domain.responses.objections import MAX_NOTE, ROWS, DisputedField, OwnObjection
 from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import is_company
@@ -95,12 +96,11 @@ def list_own(tx: Transaction) -> list[OwnObjection]:
     return own
 
 
-def _describe_copy(tx: Transaction, evidence: Evidence, content: Content) -> dict[str, Any]:
+def _describe_copy(tx: Transaction, evidence: Evidence, content: Content) -> EvidenceView:
     if content.record_type:
         return record_documents.describe(tx, evidence, content)
     opened = listed_documents.open_content(tx, evidence, content)
-    view = views.evidence_view(evidence, opened, tx.catalogue, [], is_shown=True)
-    return view | listed_documents.describe_picked(tx, evidence, opened)
+    return listed_documents.describe_opened(tx, evidence, opened)
 
 
 def _list_fields(view: Mapping[str, Any]) -> list[DisputedField]:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
+from chassis.domain.responses.evidence import CaseEvidence, EvidenceRequestList, OpenedRequest, OwnEvidenceList
 from chassis.util import clock, pagination
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
@@ -48,7 +49,7 @@ _UNSEEN = frozenset({domain.PROVIDED, domain.DECLINED})
 """The states of evidence in which only the applicant can see the content."""
 
 
-def list_of_case(tx: Transaction, number: str, purpose: str | None = None) -> list[dict[str, Any]]:
+def list_of_case(tx: Transaction, number: str, purpose: str | None = None) -> list[CaseEvidence]:
     """Return every document of a case that is or can be fetched (`evidence_of`), if the reader may see the case."""
     found = cases.load_case_with_form(tx, number) if is_case_number(number) else None
     if found is None:
@@ -70,9 +71,7 @@ def with_allowed_actions(tx: Transaction, number: str, document: str) -> Iterato
         raise ActionNotAllowed(act, status, [each for each in may if each not in refused]) from refusal
 
 
-def evidence_of(
-    tx: Transaction, case: Case, form: Mapping[str, Any], purpose: str | None = None
-) -> list[dict[str, Any]]:
+def evidence_of(tx: Transaction, case: Case, form: Mapping[str, Any], purpose: str | None = None) -> list[CaseEvidence]:
     """Return every document of the case that is or can be fetched, and what the applicant may do about it now.
 
     If the content is shown to somebody else, the access is logged. Items without such documents need no query.
@@ -112,14 +111,14 @@ def evidence_of(
         if may_act and case.joint and joint_sharing.acts_for_all(tx.session, tx.actor, case)
         else []
     )
-    shown: list[dict[str, Any]] = []
+    shown: list[CaseEvidence] = []
     answering_since = None if is_own or not there else _answering_since(tx, case)
     for document, source in sources.items():
         also_for = joint_sharing.also_for(tx, needs, case, source, form)
         if document not in there:
             if document in askable:
                 offered = views.offered_view(source, tx.catalogue, [domain.CONSENT] if may_act else [])
-                shown.append(offered | {"also_for": also_for})
+                shown.append(views.as_unchecked(offered, also_for))
             continue
         evidence, content = there[document]
         is_shown = is_own or (evidence.status not in _UNSEEN and not _is_since(evidence, answering_since))
@@ -128,14 +127,17 @@ def evidence_of(
         comparison = form_comparison.compare_document(item.description, form, evidence, readable, tx.catalogue)
         compared = comparison.fields
         may = _may(evidence, content, compared) if may_act else []
-        seen = views.evidence_view(evidence, content, tx.catalogue, may, is_shown=is_shown)
-        seen |= listed_documents.describe_picked(tx, evidence, content, case)
-        seen |= {"is_taken_back": evidence.origin_id in taken_back, "also_for": also_for}
+        seen: CaseEvidence = {
+            **listed_documents.describe_opened(tx, evidence, content, case, may, is_shown=is_shown),
+            "is_taken_back": evidence.origin_id in taken_back,
+            "also_for": also_for,
+            "check": form_comparison.view(compared, item.description, reasons.get(evidence.id)),
+        }
         if evidence.is_instant and evidence.origin != domain.CERTIFICATE:
             seen["is_from_register"] = True
         if readable.fields and not comparison.is_holder_compared:
             seen["is_holder_uncompared"] = True
-        shown.append(seen | {"check": form_comparison.view(compared, item.description, reasons.get(evidence.id))})
+        shown.append(seen)
     _add_choices(tx, [view for view in shown if sources[view["document"]].is_linked], choices)
     has_certificate = any(choice.certificate for found in choices.values() for choice in found)
     is_disputed = any("objection" in view for view in shown)
@@ -162,7 +164,7 @@ def _find_choices(
     return {source.document: found for source in linked if (found := finder.find(source, case.item, form))}
 
 
-def _add_choices(tx: Transaction, linked: list[dict[str, Any]], choices: Mapping[str, list[Choice]]) -> None:
+def _add_choices(tx: Transaction, linked: list[CaseEvidence], choices: Mapping[str, list[Choice]]) -> None:
     for view in linked:
         view["choices"] = describe_choices(tx, choices.get(view["document"], []))
         if not view["choices"]:
@@ -190,21 +192,21 @@ def _may(evidence: Evidence, content: Content, compared: tuple[FieldComparison, 
     return [*acts, domain.CORRECT] if differences(compared) and domain.can_correct(evidence) else acts
 
 
-def list_requests(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def list_requests(tx: Transaction, cursor: str | None, limit: int | None) -> EvidenceRequestList:
     """List the open requests to the actor's department or organisation, the most urgent first. The list names no
     person."""
     kind, source = _require_source(tx.actor)
     size = pagination.require_limit(limit)
     rows = store.list_waiting(tx.session, kind, source, tx.actor, _decode_cursor(cursor), size + 1)
-    page = pagination.page(rows, size, key=_key, view=lambda each: views.request_view(each, tx.catalogue))
+    shown = rows[:size]
     if kind == domain.ORGANISATION:
         agreements = source_store.agreements_of(tx.session, source)
-        now = tx.now
-        page["items"] = [each for each in page["items"] if allowing(agreements, each["paper"], each["item"], now)]
-    return page
+        shown = [request for request in shown if allowing(agreements, request.paper, request.item, tx.now)]
+    items = [views.request_view(request, tx.catalogue) for request in shown]
+    return EvidenceRequestList(items=items, next=pagination.cursor_after(rows, size, _key))
 
 
-def get_request(tx: Transaction, evidence_id: object) -> dict[str, Any]:
+def get_request(tx: Transaction, evidence_id: object) -> OpenedRequest:
     """Return one request for its source. While it is open, it has the search keys, and the access is logged."""
     _require_source(tx.actor)
     known = parse_id(evidence_id)
@@ -224,7 +226,7 @@ def get_request(tx: Transaction, evidence_id: object) -> dict[str, Any]:
 
 def list_own_evidence(
     tx: Transaction, cursor: str | None, limit: int | None, with_drafts: bool = False
-) -> dict[str, Any]:
+) -> OwnEvidenceList:
     """List the documents that the citizen has consented to, the newest first. `with_drafts` includes forms not filed
     yet.
 
@@ -242,15 +244,13 @@ def list_own_evidence(
         withheld = {evidence.id for evidence, content in stored if content.is_for_one_case}
     rows = [replace(evidence, valid_until=None) if evidence.id in withheld else evidence for evidence, _ in stored]
     named = list_named(tx, [each.number for each in rows[:size]])
-    page = pagination.page(
-        rows,
-        size,
-        key=lambda each: f"{(each.consented_at or tx.now).isoformat()} {each.id}",
-        view=lambda each: views.own_view(each, tx.catalogue) | {"named": named.get(each.number)},
-    )
     # "not found" says something about a person
-    page["items"] = [view for view in page["items"] if view["id"] not in withheld or view["status"] in domain.ARRIVED]
-    return page
+    shown = [evidence for evidence in rows[:size] if evidence.id not in withheld or evidence.status in domain.ARRIVED]
+    items = [views.own_view(evidence, tx.catalogue, named.get(evidence.number)) for evidence in shown]
+    following = pagination.cursor_after(
+        rows, size, lambda last: f"{(last.consented_at or tx.now).isoformat()} {last.id}"
+    )
+    return OwnEvidenceList(items=items, next=following)
 
 
 def _require_source(actor: Actor) -> tuple[str, str]:

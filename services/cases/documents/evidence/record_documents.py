@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from chassis.domain.responses.evidence import CaseEvidence, EvidenceView, FieldLabel
 from onehall.contracts import access
 from onehall.contracts.questions import Document, conditional_documents
 from services.cases.catalogue.record_rules import TYPE_PREFIX, RecordRule, find_rule, list_rules
@@ -60,31 +61,34 @@ def list_record_documents(item: Mapping[str, Any], form: Mapping[str, Any] | Non
     return found
 
 
-def describe(tx: Transaction, evidence: Evidence, content: Content, case: Case | None = None) -> dict[str, Any]:
+def describe(tx: Transaction, evidence: Evidence, content: Content, case: Case | None = None) -> EvidenceView:
     """Describe a record's evidence to the actor. `case` is None in a draft."""
     view = views.evidence_view(evidence, Content(is_lost=content.is_lost), tx.catalogue, [], is_shown=True)
-    view |= {"source_name": tx.catalogue.department_name(evidence.source) or view["source_name"], "is_record": True}
+    view["source_name"] = tx.catalogue.department_name(evidence.source) or view["source_name"]
+    view["is_record"] = True
     if content.record is None:
         objection = content.objection
         if objection and reading.open_copy(tx, evidence, Content(record_type=objection.record_type), case):
             view["objection"] = views.objection_view(objection)
         return view
     if not reading.open_copy(tx, evidence, content, case):
-        return view | {"is_withheld": True}
+        view["is_withheld"] = True
+        return view
     if content.objection:
         view["objection"] = views.objection_view(content.objection)
     record = content.record
     if tx.actor.subject == evidence.applicant:
         record = mask_number(record)
-    stated = [entry for entry in record["fields"] if entry["value"] is not None]
-    return view | {
-        "record": record,
-        "fields": {entry["name"]: entry["value"] for entry in stated},
-        "labels": {entry["name"]: {"title": entry["title"], "values": entry["labels"]} for entry in stated},
-    }
+    view["record"] = record
+    view["labels"] = {}
+    for entry in record["fields"]:
+        if entry["value"] is not None:
+            view["fields"][entry["name"]] = entry["value"]
+            view["labels"][entry["name"]] = FieldLabel(title=entry["title"], values=entry["labels"])
+    return view
 
 
-def list_of_case(tx: Transaction, case: Case, form: Mapping[str, Any], purpose: str | None) -> list[dict[str, Any]]:
+def list_of_case(tx: Transaction, case: Case, form: Mapping[str, Any], purpose: str | None) -> list[CaseEvidence]:
     """Staff also get an extra record that the case lacks, so that they know it was not checked. Items without records
     need no query."""
     item = tx.item(case.item, case.item_version).description
@@ -93,15 +97,14 @@ def list_of_case(tx: Transaction, case: Case, form: Mapping[str, Any], purpose: 
     is_staff = states.CITIZEN not in roles.roles_of(tx.actor, case)
     stored = {found[0].document: found for found in store.list_of_case(tx.session, tx.ciphers.evidence, case.number)}
     asked = list_record_documents(item, form)
-    shown = []
+    shown: list[CaseEvidence] = []
     for code, document in list_record_documents(item).items():
-        blank = views.offered_view(document.source, tx.catalogue, [])
-        blank |= {"is_record": True, "is_from_register": True, "also_for": [], "choices": []}
-        described = describe(tx, *stored[code], case) if code in stored else {}
-        if described.get("status") == domain.USED or "objection" in described:
-            shown.append(blank | described)
-        elif is_staff and document.is_extra and code in asked:
-            shown.append(blank)
+        described = describe(tx, *stored[code], case) if code in stored else None
+        if described is None or not (described["status"] == domain.USED or "objection" in described):
+            if not (is_staff and document.is_extra and code in asked):
+                continue
+            described = views.offered_view(document.source, tx.catalogue, [])
+        shown.append({**views.as_unchecked(described, []), "is_record": True, "is_from_register": True, "choices": []})
     if is_staff and any("record" in view or "objection" in view for view in shown):
         access_log.log_access(tx, case, access.EVIDENCE, purpose)
     return shown

@@ -6,6 +6,7 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.domain.responses.evidence import EvidenceList, EvidenceRequest, EvidenceState
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
@@ -32,7 +33,7 @@ from services.cases.documents.evidence.source_requests_and_history import LEFT, 
 
 class EvidenceEntrypoints(CasesBase):
     @rpc
-    def list_evidence(self, number: str, purpose: str | None = None) -> dict[str, Any]:
+    def list_evidence(self, number: str, purpose: str | None = None) -> EvidenceList:
         with self.transaction() as tx:
             found = evidence_queries.list_of_case(tx, number, purpose)
             return {"items": found, "next": None}
@@ -40,13 +41,13 @@ class EvidenceEntrypoints(CasesBase):
     @rpc
     def consent_to_evidence(
         self, number: str, document: str, id_number: str | None = None, choice: str | None = None
-    ) -> dict[str, Any]:
+    ) -> EvidenceState:
         """Record a consent. `id_number` is the applicant's ID number as `identity` has confirmed it."""
         with self.transaction(id_number) as tx, evidence_queries.with_allowed_actions(tx, number, document):
             return consent.consent(tx, number, document, choice)
 
     @rpc
-    def decide_on_evidence(self, number: str, document: str, action: str, reason: str | None = None) -> dict[str, Any]:
+    def decide_on_evidence(self, number: str, document: str, action: str, reason: str | None = None) -> EvidenceState:
         """Record the applicant's decision about evidence.
 
         `action` is `use`, `decline` or `withdraw`. `reason` explains differences from the form.
@@ -62,7 +63,7 @@ class EvidenceEntrypoints(CasesBase):
         fields: list[str] | None = None,
         versions: list[int] | str | None = None,
         account: dict[str, Any] | None = None,
-    ) -> dict[str, Any]:
+    ) -> EvidenceState:
         """Correct the applicant's form with the evidence: only the named `fields`, or all that differ.
 
         `versions` are the versions of the case that the caller has read. The corrected form is compared with the
@@ -76,10 +77,10 @@ class EvidenceEntrypoints(CasesBase):
     list_evidence_requests = rpc_in_transaction(evidence_queries.list_requests)
 
     @rpc
-    def get_evidence_request(self, id: str) -> dict[str, Any]:  # noqa: A002 - the name on the wire
+    def get_evidence_request(self, id: str) -> EvidenceRequest:  # noqa: A002 - the name on the wire
         with self.transaction() as tx:
             request = evidence_queries.get_request(tx, id)
-        return request | {"answer_key": self._answer_keys().public_key(request["id"])}
+        return {**request, "answer_key": self._answer_keys().public_key(request["id"])}
 
     answer_evidence = rpc_in_transaction(evidence_commands.answer)
 

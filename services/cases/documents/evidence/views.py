@@ -5,6 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
+from chassis.domain.responses.evidence import (
+    CaseEvidence,
+    EvidenceCheck,
+    EvidenceSource,
+    EvidenceState,
+    EvidenceView,
+    FetchableDocument,
+    FieldLabel,
+    FieldLabels,
+    ListedRequest,
+    OpenedRequest,
+    OwnEvidence,
+)
+from chassis.domain.responses.items import NamedItem
 from chassis.domain.responses.objections import ObjectionView
 from chassis.util.timestamps import time_view
 from services.cases.catalogue.evidence_kinds import all_kinds
@@ -20,28 +34,31 @@ _RESULT_NUMBER: Final = {"zh-Hans": "文书编号", "zh-Hant": "文書編號", "
 _LIBRARY: Final = {"zh-Hans": "电子证照库", "zh-Hant": "電子證照庫", "en": "The certificate library"}
 
 
-def source_view(source: Source, catalogue: Catalogue, name: Mapping[str, str], keys: Sequence[str]) -> dict[str, Any]:
-    """Describe a document that a form can ask consent for. `keys` are the form fields that its source gets."""
-    return {
-        "document": source.document,
-        "name": dict(name),
-        "paper": source.paper,
-        "source_kind": source.kind,
-        "source": source.code,
-        "source_name": source_name(source.paper, catalogue),
-        "keys": list(keys),
-    }
+def state_view(evidence: Evidence) -> EvidenceState:
+    return EvidenceState(id=evidence.id, status=evidence.status)
 
 
-def offered_view(source: Source, catalogue: Catalogue, may: list[str]) -> dict[str, Any]:
+def fetchable_view(
+    source: Source, catalogue: Catalogue, name: Mapping[str, str], keys: Sequence[str], served: list[NamedItem]
+) -> FetchableDocument:
+    return {**_source_view(source, catalogue), "name": dict(name), "keys": list(keys), "items": served}
+
+
+def _source_view(source: Source, catalogue: Catalogue) -> EvidenceSource:
+    return EvidenceSource(
+        document=source.document,
+        paper=source.paper,
+        source_kind=source.kind,
+        source=source.code,
+        source_name=source_name(source.paper, catalogue),
+    )
+
+
+def offered_view(source: Source, catalogue: Catalogue, may: list[str]) -> EvidenceView:
     """Describe a document that can be fetched but has not been requested yet."""
     return {
+        **_source_view(source, catalogue),
         "id": None,
-        "document": source.document,
-        "paper": source.paper,
-        "source_kind": source.kind,
-        "source": source.code,
-        "source_name": source_name(source.paper, catalogue),
         "status": domain.WANTED,
         "may": may,
         "consented_at": None,
@@ -54,21 +71,24 @@ def offered_view(source: Source, catalogue: Catalogue, may: list[str]) -> dict[s
         "fields": {},
         "labels": {},
         "is_lost": False,
-        "is_taken_back": False,
-        "check": {"fields": [], "differs": False, "reason": None},
     }
+
+
+def as_unchecked(view: EvidenceView, also_for: list[NamedItem]) -> CaseEvidence:
+    """Describe a document of a case that is not compared with the form."""
+    check = EvidenceCheck(fields=[], differs=False, reason=None)
+    return {**view, "is_taken_back": False, "also_for": also_for, "check": check}
 
 
 def evidence_view(
     evidence: Evidence, content: Content, catalogue: Catalogue, may: list[str], *, is_shown: bool
-) -> dict[str, Any]:
+) -> EvidenceView:
     """Describe one piece of evidence. `may` is what the reader may do; `is_shown` includes the content.
 
-    `labels` are the names of the fields and of the values of choices. An objection is meant for the officer, so it is
-    shown without the content, too. One to a record is left to `record_documents`, and one to an entry of a
-    list to `listed_documents`.
+    An objection is meant for the officer, so it is shown without the content, too. One to a record is left to
+    `record_documents`, and one to an entry of a list to `listed_documents`.
     """
-    view: dict[str, Any] = {
+    view: EvidenceView = {
         "id": evidence.id,
         "document": evidence.document,
         "paper": evidence.paper,
@@ -99,7 +119,7 @@ def objection_view(objection: Objection) -> ObjectionView:
     return ObjectionView(fields=objection.fields, note=objection.note, at=objection.at)
 
 
-def request_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
+def request_view(evidence: Evidence, catalogue: Catalogue) -> ListedRequest:
     """Describe a request in the source's list."""
     return {
         "id": evidence.id,
@@ -116,29 +136,32 @@ def request_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
 
 def one_request_view(
     evidence: Evidence, catalogue: Catalogue, keys: Mapping[str, str], allowed: Allowed
-) -> dict[str, Any]:
+) -> OpenedRequest:
     """Describe one request for its source. `keys` are for the search; `form` says what an answer may contain."""
-    return request_view(evidence, catalogue) | {
+    return {
+        **request_view(evidence, catalogue),
         "keys": dict(keys),
         "labels": _labels(evidence.paper, catalogue),
         "form": form_of(evidence.paper, catalogue, allowed.fields),
     }
 
 
-def own_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
+def own_view(evidence: Evidence, catalogue: Catalogue, named: str | None) -> OwnEvidence:
     """Describe evidence for the page "my evidence and consents"."""
-    more = {
+    # this list is shown outside the case; other actions are possible on the page of the case
+    may = [domain.WITHDRAW] if evidence.may(domain.WITHDRAW) else []
+    view: OwnEvidence = {
+        **evidence_view(evidence, Content(), catalogue, may, is_shown=False),
         "number": evidence.number,
         "item": evidence.item,
         "item_name": catalogue.name_of(evidence.item),
         "paper_name": document_kind_name(evidence.paper, catalogue),
+        "named": named,
         "consented_until": time_view(evidence.consented_until),
     }
-    # this list is shown outside the case; other actions are possible on the page of the case
-    may = [domain.WITHDRAW] if evidence.may(domain.WITHDRAW) else []
     if evidence.draft:
-        more["draft"] = evidence.draft
-    return evidence_view(evidence, Content(), catalogue, may, is_shown=False) | more
+        view["draft"] = evidence.draft
+    return view
 
 
 def source_name(document_kind: str, catalogue: Catalogue) -> dict[str, str] | None:
@@ -173,17 +196,23 @@ def document_kind_name(document_kind: str, catalogue: Catalogue) -> dict[str, st
     return dict(catalogue.document_kinds.get(document_kind, {}).get("name", {"zh-Hans": document_kind}))
 
 
-def list_labels(document_kind: str, catalogue: Catalogue, names: Iterable[str]) -> dict[str, Any]:
+def list_labels(document_kind: str, catalogue: Catalogue, names: Iterable[str]) -> FieldLabels:
     """Return the labels of these fields. The document may be from a library, or from any service of its family."""
     fields = list_general_fields(document_kind) | {domain.RESULT_NUMBER: {"x-title": _RESULT_NUMBER}}
     for item in catalogue.family_of(document_kind):
         fields |= stated_in(item.description)
-    labels = {name: {"title": field["x-title"], "values": field.get("x-labels", {})} for name, field in fields.items()}
+    labels = _label_fields(fields)
     labels |= _labels(document_kind, catalogue)
     return {name: labels[name] for name in names if name in labels}
 
 
-def _labels(document_kind: str, catalogue: Catalogue) -> dict[str, Any]:
+def _labels(document_kind: str, catalogue: Catalogue) -> FieldLabels:
     issuer, kind = catalogue.issuer_of(document_kind), all_kinds().get(document_kind)
     fields = stated_in(issuer.description) if issuer else kind.fields if kind else {}
-    return {name: {"title": each["x-title"], "values": each.get("x-labels", {})} for name, each in fields.items()}
+    return _label_fields(fields)
+
+
+def _label_fields(fields: Mapping[str, Mapping[str, Any]]) -> FieldLabels:
+    return {
+        name: FieldLabel(title=field["x-title"], values=field.get("x-labels", {})) for name, field in fields.items()
+    }

@@ -10,6 +10,7 @@ import uuid
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.responses.open_data import Answers
 from onehall.contracts import access
 from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import held_licence
@@ -28,7 +29,7 @@ from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
 
-def get_followed_answers(tx: Transaction, number: str, form: dict[str, Any], shown: str) -> dict[str, Any]:
+def get_followed_answers(tx: Transaction, number: str, form: dict[str, Any], shown: str) -> Answers:
     """Return the answers that change because the form has chosen another licence than the `shown` one. None empties an
     answer. Nothing is saved."""
     case = cases.load_case(tx.session, number) if is_case_number(number) else None

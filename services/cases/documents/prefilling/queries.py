@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping
 from itertools import islice
 from typing import Any, Final
 
+from chassis.domain.responses.drafts import KnownAnswers
 from chassis.domain.text_placeholders import ERASED
 from chassis.domain.working_days import day_of
 from onehall.contracts import access
@@ -31,7 +32,7 @@ MAX_CASES: Final = 10
 _SEARCHED_AT_ONCE: Final = 200
 
 
-def get_known_answers(tx: Transaction, item: str, account: Mapping[str, Any] | None) -> dict[str, Any]:
+def get_known_answers(tx: Transaction, item: str, account: Mapping[str, Any] | None) -> KnownAnswers:
     """Return the known answers to a form (`answers`), and where each of them comes from (`sources`).
 
     Both are maps by the names of the form's fields. `account` is the response of `identity.get_known_facts` for the

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from chassis.domain.responses.records import PrintedProof, Proof, ProofSummary, SealState, VerifiedProof
+from chassis.domain.responses.results import Verification
 from chassis.domain.working_days import day_of
 from chassis.util.timestamps import time_view
 from services.cases.core.transaction import Transaction
@@ -47,7 +46,7 @@ def describe_printed(tx: Transaction, proof: StoredProof, content: Content) -> P
     return PrintedProof(**summarise_proof(tx, proof), code=content["code"], record=content["record"], issuer=issuer)
 
 
-def find_verification(tx: Transaction, code_hash: bytes) -> dict[str, Any] | None:
+def find_verification(tx: Transaction, code_hash: bytes) -> Verification | None:
     """Describe a proof like a result. The API's `form` and `decision` are closed sets, so it is a certificate."""
     proof = proof_store.find_by_code(tx.session, code_hash)
     if proof is None or (content := decrypt_content(tx, proof)) is None:

@@ -5,15 +5,14 @@ from __future__ import annotations
 import secrets
 from dataclasses import replace
 from datetime import datetime, timedelta
-from functools import partial
-from typing import Final, cast
+from typing import Final
 
 from chassis.db import rate_limits
 from chassis.db.database import Session
 from chassis.domain.responses.records import Proof, ProofDownload, ProofPage, ProofSummary, Record
 from chassis.domain.working_days import day_of
 from chassis.util import readable_codes
-from chassis.util.pagination import decode, page, require_limit
+from chassis.util.pagination import cursor_after, decode, require_limit
 from onehall.contracts.errors import ActionNotAllowed, NotFound
 from services.cases.core.draft_access import parse_id
 from services.cases.core.transaction import Transaction
@@ -77,7 +76,8 @@ def list_proofs(tx: Transaction, cursor: str | None = None, limit: int | None = 
     """List the newest first. A clerk gets only the types that their departments allow at a counter."""
     size = require_limit(limit)
     proofs = load_page(tx, cursor, size)
-    return cast("ProofPage", page(proofs, size, lambda proof: proof.id, partial(proof_views.summarise_proof, tx)))
+    items = [proof_views.summarise_proof(tx, proof) for proof in proofs[:size]]
+    return ProofPage(items=items, next=cursor_after(proofs, size, lambda proof: proof.id))
 
 
 def load_page(tx: Transaction, cursor: str | None, size: int) -> list[StoredProof]:

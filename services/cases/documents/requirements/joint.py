@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import Any
 
+from chassis.domain.responses.documents import DocumentsView
+from chassis.domain.responses.open_data import ItemDescription
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core.joint_parts import domain, store
@@ -33,12 +35,8 @@ def shown(catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
     return item.description | {name: description[name] for name in ("documents", "declaration") if name in description}
 
 
-def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[str, Any]:
-    """Return the documents of a joint case.
-
-    The result has `documents` in the same format as for a single case, and the descriptions of these documents as
-    `asked_documents`.
-    """
+def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> tuple[DocumentsView, list[ItemDescription]]:
+    """Return the documents of a joint case as a single case has them, and their descriptions."""
     files = [each for each in attachments.list_of_joint(tx.session, tx.ciphers.files, joint) if is_visible(tx, each)]
     item = _for_reader(tx, joint, parts, {file.document for file in files})
     open_parts = [each.part for each in domain.progress(parts) if each.is_open]
@@ -60,7 +58,7 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
         demanded={joint_code(codes[number], document) for number, document in demands},
     )
     checklist = loaders.complete(tx, JOINT_CASES, loaders.Application(joint, applicant, item, {}, facts))
-    return {"documents": documents_view(checklist, tx.actor.member), "asked_documents": item["documents"]}
+    return documents_view(checklist, tx.actor.member), item["documents"]
 
 
 def _for_reader(tx: Transaction, joint: str, parts: Sequence[Part], handed_in: Collection[str]) -> dict[str, Any]:

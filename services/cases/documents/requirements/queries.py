@@ -34,7 +34,7 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
         raise InvalidInput([{"pointer": "/target", "rule": "type", "value": "object"}])
     access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.CASE)
     parts = joint_parts.load_parts(tx.session, upload_target.joint)
-    shown: DocumentsView = joint.list_documents(tx, upload_target.joint, parts)["documents"]
+    shown, _ = joint.list_documents(tx, upload_target.joint, parts)
     return shown
 
 

@@ -28,7 +28,7 @@ def documents_view(checklist: Checklist, member: str | None = None) -> Documents
         "may_follow": checklist.list_in(State.MAY_FOLLOW),
         "until_acceptance": checklist.list_in(State.DUE_BY_ACCEPTANCE),
         "declared": [
-            declaration_view(declaration) | {"is_handed_in": declaration.document in uploaded}
+            declaration_view(declaration, is_handed_in=declaration.document in uploaded)
             for declaration in facts.declarations
         ],
         "declarable": [line.code for line in lines if line.may_declare and line.code not in declared],

@@ -8,11 +8,12 @@ the time since the first withdrawal, within `MIN_BACKOFF` and `MAX_BACKOFF`.
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from typing import Any, Final
+from typing import Final
 
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.responses.printed_results import SealTask
 
 MIN_BACKOFF: Final = timedelta(minutes=30)
 MAX_BACKOFF: Final = timedelta(days=1)
@@ -57,11 +58,14 @@ def add_kept(session: Session, seal_id: str, now: datetime) -> None:
     session.execute(_ADD_KEPT, {"id": seal_id, "now": now})
 
 
-def take_due(session: Session, now: datetime, limit: int) -> list[dict[str, Any]]:
+def take_due(session: Session, now: datetime, limit: int) -> list[SealTask]:
     """Return the withdrawals that are due, as tasks of `seal_tasks.take_due_seals`, and schedule their next
     repetition."""
     values = {"now": now, "most": limit, "first": MIN_BACKOFF, "longest": MAX_BACKOFF}
-    return [dict(row) for row in session.execute(_TAKE, values).mappings()] if limit > 0 else []
+    if limit <= 0:
+        return []
+    rows = session.execute(_TAKE, values)
+    return [SealTask(id=row.id, identifier=row.identifier, withdrawn_for=row.withdrawn_for) for row in rows]
 
 
 def record_response(session: Session, seal_id: str, identifier: str | None, now: datetime) -> None:

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from datetime import datetime
-from typing import Any, TypedDict
 
 from chassis.db import rate_limits
+from chassis.domain.responses.printed_results import FileDownload, ResultDownload
 from onehall.contracts import access
 from onehall.contracts.collection import ANSWER, TO_DISPATCH, WITHOUT_PAPER, list_ways
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
@@ -39,9 +39,8 @@ from services.cases.rules.workflow.permissions import Versions, require_version
 
 def download_result(
     tx: Transaction, keys: ResultKeys, number: str, language: str, purpose: str | None
-) -> dict[str, Any]:
-    """Return everything that the document of a result contains, and its `sealed` document if there is one in this
-    language. `has_seal` says whether the document in Chinese bears an official seal, or will.
+) -> ResultDownload:
+    """Return everything that the document of a result contains.
 
     The caller makes the document and then calls `record_download`. Raise `NotFound`, `ActionNotAllowed` if the result
     is no longer valid, or `TooManyAttempts`.
@@ -56,16 +55,12 @@ def download_result(
     item = tx.item(case.item, case.item_version)
     photo = photo_of(tx, result, item)
     sealed = official_seals.sealed_of(tx, result) if tx.has_seals else None
-    return printed_view(result, content, item, issuer_in(tx, result, item)) | {
+    return {
+        **printed_view(result, content, item, issuer_in(tx, result, item)),
         "photo": to_check_view(photo, None) if photo else None,
         "has_seal": tx.has_seals,
         "sealed": sealed if language == official_seals.LANGUAGE else None,
     }
-
-
-class FileDownload(TypedDict):
-    result: str
-    file: dict[str, Any]
 
 
 def download_file(tx: Transaction, keys: ResultKeys, number: str, purpose: str | None) -> FileDownload:

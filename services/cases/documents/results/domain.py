@@ -14,6 +14,7 @@ from dataclasses import asdict, dataclass, field
 from datetime import date, datetime
 from typing import Any, Final, NotRequired, TypedDict
 
+from chassis.domain.responses.remedy import Remedy
 from chassis.domain.withholding import find_withholding
 from chassis.domain.working_days import add_months
 from onehall.contracts.collection import Collection
@@ -83,7 +84,7 @@ class Content:
     """The name of the type of licence that a decision cancels."""
     particulars: Particulars | None = None
     """None if they were not recorded."""
-    remedy: Mapping[str, Any] | None = None
+    remedy: Remedy | None = None
     """Only a refusal and a reply to a request for government information have one, unless it was not recorded."""
     grounds: Grounds | None = field(default=None, compare=False)
     """They have a row of their own. None if they were not recorded."""

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Final
+from typing import Final
 
 from chassis.domain import case_record
+from chassis.domain.responses import grounds as responses
+from chassis.domain.responses.case_file import ResultSummary
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.grounds.domain import Grounds, Source
 from services.cases.core.grounds.warnings import PRINTED
@@ -19,8 +21,8 @@ _PERIOD: Final = {"zh-Hans": "有效期限", "zh-Hant": "有效期限", "en": "P
 
 
 def describe_grounds(
-    result: Result, content: Content, item: ServiceItem, people: Mapping[str, case_record.Person]
-) -> case_record.Grounds | None:
+    result: Result, content: Content, item: ServiceItem, people: Mapping[str, responses.Person]
+) -> responses.Grounds | None:
     """Return what the applicant may read, or None if nothing was recorded or can be decrypted. Members of staff
     (`list_staff`) are named only if they are among the `people`."""
     grounds = content.grounds
@@ -28,7 +30,7 @@ def describe_grounds(
         return None
     documents = {document["code"]: document["name"] for document in item.description.get("documents", ())}
     steps = {step["code"]: step["name"] for step in item.description.get("steps", ())}
-    described: case_record.Grounds = {
+    described: responses.Grounds = {
         "is_automatic": content.is_automatic,
         "checks": [{"check": check.value, "outcome": outcome.value} for check, outcome in grounds.checks.items()],
         "documents": [
@@ -49,13 +51,14 @@ def describe_grounds(
     return described
 
 
-def describe_for_staff(tx: Transaction, result: Result, content: Content, item: ServiceItem) -> dict[str, Any]:
+def add_for_staff(tx: Transaction, summary: ResultSummary, result: Result, content: Content, item: ServiceItem) -> None:
     staff = list_staff(content)
     names = names_of(tx, staff)
-    people = {account: case_record.Person(account=account, name=names.get(account), system=None) for account in staff}
-    grounds = describe_grounds(result, content, item, people)
-    view = {"grounds": grounds, "internal_warnings": list_internal_warnings(content)}
-    return view | {"unconfirmed": content.unconfirmed} if content.unconfirmed else view
+    people = {account: responses.Person(account=account, name=names.get(account), system=None) for account in staff}
+    summary["grounds"] = describe_grounds(result, content, item, people)
+    summary["internal_warnings"] = list_internal_warnings(content)
+    if content.unconfirmed:
+        summary["unconfirmed"] = content.unconfirmed
 
 
 def list_internal_warnings(content: Content) -> list[str]:
@@ -79,7 +82,7 @@ def _name_document(names: Mapping[str, case_record.Texts], code: str) -> case_re
     return names.get(code) or names.get(code.rpartition("--")[0], {"zh-Hans": code})
 
 
-def _describe_holder(result: Result, content: Content, item: ServiceItem) -> list[case_record.ValueGround]:
+def _describe_holder(result: Result, content: Content, item: ServiceItem) -> list[responses.ValueGround]:
     """A company's name and code come from its account if the form does not ask for them."""
     if not content.is_automatic or result.company is None:
         return []
@@ -89,10 +92,10 @@ def _describe_holder(result: Result, content: Content, item: ServiceItem) -> lis
 
 def _describe_values(
     grounds: Grounds, content: Content, item: ServiceItem, documents: Mapping[str, case_record.Texts]
-) -> list[case_record.ValueGround]:
+) -> list[responses.ValueGround]:
     titles = {PERIOD: _PERIOD} | {field["name"]: field["title"] for field in stated_fields(content, item)}
     titles |= {name_table(table["name"]): table["schema"]["x-title"] for table in content.annex}
-    values: list[case_record.ValueGround] = []
+    values: list[responses.ValueGround] = []
     for name, ground in grounds.values.items():
         if name in titles and (content.is_automatic or ground.source is Source.STATEMENT):
             document = _name_document(documents, ground.document) if ground.document else None
@@ -100,7 +103,7 @@ def _describe_values(
     return values
 
 
-def _describe_list_row(grounds: Grounds, people: Mapping[str, case_record.Person]) -> case_record.ListRow | None:
+def _describe_list_row(grounds: Grounds, people: Mapping[str, responses.Person]) -> responses.ListRow | None:
     row = grounds.list_row
     if row is None:
         return None

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Mapping
-from typing import Any, Final, NotRequired, TypedDict
+from typing import Any, Final
 
+from chassis.domain.responses.results import PublicHolder
 from chassis.domain.text_placeholders import drop_placeholder
 from onehall.contracts.actors import is_company
 from services.cases.catalogue import applicant_facts as facts
@@ -29,15 +30,6 @@ from services.cases.rules.workflow.case import Case
 NAME_OF_PERSON: Final = re.compile("姓名")
 NAME_OF_COMPANY: Final = re.compile("名称|字号")
 _OF_COMPANY: Final = (facts.COMPANY_NAME, facts.CREDIT_CODE)
-
-
-class PublicHolder(TypedDict):
-    """`holder` is the name that the document has. A person's is masked, and a company's is public."""
-
-    holder: str | None
-    company_name: NotRequired[str]
-    credit_code: NotRequired[str]
-    is_held_by_person: NotRequired[bool]
 
 
 def list_marked(item: ServiceItem, wanted: Collection[str]) -> set[str]:

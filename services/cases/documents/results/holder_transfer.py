@@ -14,7 +14,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.name_comparison import is_same_name
-from chassis.domain.responses.cases import HeldCertificate
+from chassis.domain.responses.my_cases import HeldCertificate
 from onehall.contracts import access
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import NotFound, NotPermitted

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
 
+from chassis.domain.responses.results import NewerCertificate
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from services.cases.catalogue.in_memory import ServiceItem
@@ -28,12 +28,10 @@ from services.cases.rules.case_number import filing_day, is_case_number
 from services.cases.rules.workflow import renewal, roles, states
 
 
-def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
-    """Return `{"number", "submitted_at", "may_replace", "answers"}` of the later application whose certificate is
-    valid, if any. The officer who approves an older one reads it.
+def get_newer(tx: Transaction, number: str) -> NewerCertificate | None:
+    """Return the later application whose certificate is valid, if any. The officer who approves an older one reads it.
 
-    `answers` are those that both certificates would state and that differ, each with `here` and `there`. Only staff who
-    may see both cases get a result. The access is logged.
+    Only staff who may see both cases get a result. The access is logged.
     """
     found = cases.load_to_show(tx, number) if is_case_number(number) else None
     if found is None or states.OFFICER not in roles.roles_of(tx.actor, found.case):

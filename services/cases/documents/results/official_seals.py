@@ -6,9 +6,12 @@ ends, or its last day changes, the seal is withdrawn. A trigger of the table let
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
 from chassis.db import rate_limits
+from chassis.domain.responses.printed_results import SealedDownload
+from chassis.domain.responses.records import SealedFile
+from chassis.domain.responses.results import SealView
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed, NotFound
 from services.cases.core import access_log
@@ -34,7 +37,7 @@ def plan(tx: Transaction, result: Result) -> None:
         official_seal_store.plan(tx.session, result.id, tx.now + UNDO_WINDOW)
 
 
-def sealed_of(tx: Transaction, result: Result) -> dict[str, Any] | None:
+def sealed_of(tx: Transaction, result: Result) -> SealedFile | None:
     """Return the sealed document of a result, for the gateway. If there is none yet, it is made now."""
     seal = official_seal_store.find(tx.session, result.id)
     if seal is None or seal.asked_at is None:
@@ -50,13 +53,13 @@ def lacks_seal(tx: Transaction, result: Result, sha256: str) -> bool:
     return seal is None or seal.sha256 != sha256
 
 
-def describe_document(seal: ResultSeal, result: Result) -> dict[str, Any] | None:
-    if seal.sha256 is None or seal.valid_until != result.valid_until:
+def describe_document(seal: ResultSeal, result: Result) -> SealedFile | None:
+    if seal.sha256 is None or seal.length is None or seal.media_type is None or seal.valid_until != result.valid_until:
         return None
     return {"id": seal.id, "length": seal.length, "sha256": seal.sha256, "media_type": seal.media_type}
 
 
-def seal_view(tx: Transaction, result: Result, *, for_staff: bool) -> dict[str, Any] | None:
+def seal_view(tx: Transaction, result: Result, *, for_staff: bool) -> SealView | None:
     """Return the state of a result's seal, for readers of the case: `sealed`, `awaited`, or `on-request` if the first
     download lets it be made. Staff also read why the seal service refuses it. Return None if there is no such
     service."""
@@ -73,10 +76,10 @@ def seal_view(tx: Transaction, result: Result, *, for_staff: bool) -> dict[str, 
     }
 
 
-def download_sealed(tx: Transaction, keys: ResultKeys, number: str, purpose: str | None) -> dict[str, Any]:
+def download_sealed(tx: Transaction, keys: ResultKeys, number: str, purpose: str | None) -> SealedDownload | None:
     """Return the sealed document of a result. This is like `download_result`, but without the document's content.
 
-    `sealed` is None if the document has no seal yet. It is then requested. Raise `NotFound` if there is no seal
+    Return None if the document has no seal yet. It is then requested. Raise `NotFound` if there is no seal
     service, and `ActionNotAllowed` if the result is no longer valid.
     """
     case, result, content = require_result(tx, number)
@@ -85,11 +88,12 @@ def download_sealed(tx: Transaction, keys: ResultKeys, number: str, purpose: str
     if result.status != domain.VALID:
         raise ActionNotAllowed("download_result", result.status)
     document = sealed_of(tx, result)
-    # a client may poll until there is a document
-    if document is not None:
-        exceeded = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
-        if exceeded:
-            raise too_many(exceeded)
-        access_log.log_access(tx, case, access.RESULT, purpose)
+    if document is None:
+        # a client may poll until there is a document, so this counts against no limit
+        return None
+    exceeded = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
+    if exceeded:
+        raise too_many(exceeded)
+    access_log.log_access(tx, case, access.RESULT, purpose)
     named = title_view(result, content, tx.item(case.item, case.item_version))
-    return named | {"result": result.id, "number": result.document_number, "sealed": document}
+    return {**named, "result": result.id, "number": result.document_number, "sealed": document}

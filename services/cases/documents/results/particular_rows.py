@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Final
+from typing import Final
 
+from chassis.domain.responses.results import StatedField
 from onehall.contracts.collection import ANSWER, RECEIPT
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.core.for_whom.domain import Relation
@@ -45,7 +46,7 @@ _AMOUNTS: Final = {
 }
 
 
-def list_rows(content: Content, *, is_company: bool = False) -> list[dict[str, Any]]:
+def list_rows(content: Content, *, is_company: bool = False) -> list[StatedField]:
     """Their names begin with a colon, as no field's does. What the result states elsewhere is not repeated."""
     particulars = content.particulars
     if particulars is None:
@@ -71,7 +72,7 @@ def list_rows(content: Content, *, is_company: bool = False) -> list[dict[str, A
     return rows
 
 
-def list_entry_columns(content: Content) -> list[dict[str, Any]]:
+def list_entry_columns(content: Content) -> list[StatedField]:
     """Return the officer's entries for a sheet, in which each value has a cell and the amount is a number."""
     particulars = content.particulars
     if particulars is None:
@@ -91,14 +92,14 @@ def list_entry_columns(content: Content) -> list[dict[str, Any]]:
     return columns
 
 
-def _describe_line(line: str, content: Content) -> dict[str, Any]:
+def _describe_line(line: str, content: Content) -> StatedField:
     title = _TITLES_OF_LINE.get(content.collection, _TITLES["granted_line"])
     if content.withholding:
         title = _REPLY
     return _make_row("granted_line", line) | {"title": _translate(title)}
 
 
-def _describe_received(received: Received) -> list[dict[str, Any]]:
+def _describe_received(received: Received) -> list[StatedField]:
     rows = [_make_row("received_at", received.at) | {"format": "day-time"}]
     if received.text:
         rows.append(_make_row("reported", received.text))
@@ -115,7 +116,7 @@ def list_terms(payment: Payment) -> list[dict[str, str]]:
     return [row["labels"][row["value"]] for row in _describe_payment(payment)]
 
 
-def _describe_payment(payment: Payment) -> list[dict[str, Any]]:
+def _describe_payment(payment: Payment) -> list[StatedField]:
     words = _translate(tuple(text.format(payment.amount) for text in _AMOUNTS[payment.period]))
     rows = [_make_row("amount", payment.amount, words)]
     first, last = payment.first_month, payment.last_month
@@ -143,6 +144,6 @@ def _translate(texts: tuple[str, ...]) -> dict[str, str]:
     return dict(zip(_LANGUAGES, texts, strict=True))
 
 
-def _make_row(name: str, value: str, label: Mapping[str, str] | None = None) -> dict[str, Any]:
+def _make_row(name: str, value: str, label: Mapping[str, str] | None = None) -> StatedField:
     labels = {value: dict(label)} if label else {}
     return {"name": f":{name}", "title": _translate(_TITLES[name]), "value": value, "format": None, "labels": labels}

@@ -3,16 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from datetime import date, datetime
+from datetime import datetime
 from typing import Any, Final
 
 from chassis.db.database import Session
-from chassis.domain.responses.cases import HeldCertificate
+from chassis.domain.responses.case_file import ResultSummary
+from chassis.domain.responses.my_cases import HeldCertificate
+from chassis.domain.responses.renewals import RenewalState
 from chassis.domain.responses.result_paper import READY
-from chassis.util.pagination import decode, page, require_limit
+from chassis.domain.responses.results import (
+    CertificateList,
+    OwnCertificate,
+    ResultDetails,
+    ResultToFetch,
+    ResultView,
+)
+from chassis.util.pagination import cursor_after, decode, require_limit
 from onehall.contracts import access
 from services.cases.catalogue.amendment_services import amendments_of
 from services.cases.catalogue.item_result import ACTS_ON_HELD
+from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.result_paper import describe_paper
 from services.cases.core import access_log
 from services.cases.core import store as cases
@@ -43,7 +53,6 @@ from services.cases.documents.results.views import (
     granted_fields,
     result_view,
     title_view,
-    to_fetch_view,
 )
 from services.cases.rules.case_number import filing_day, is_case_number
 from services.cases.rules.workflow import roles
@@ -103,7 +112,7 @@ def list_ended(session: Session, ids: Sequence[str]) -> set[str]:
     return store.list_ended(session, ids) if ids else set()
 
 
-def summary(tx: Transaction, case: Case) -> dict[str, Any] | None:
+def summary(tx: Transaction, case: Case) -> ResultSummary | None:
     """Return for the page of the case the kind and the status of its result, the decision, and what was granted. Return
     None if there is no result."""
     found = store.load_newest(tx.session, tx.ciphers.results, case.number)
@@ -112,19 +121,16 @@ def summary(tx: Transaction, case: Case) -> dict[str, Any] | None:
     result, content = found
     item = tx.item(result.item, result.item_version)
     granted = granted_fields(withhold(tx, result, content), item)
-    shown: dict[str, Any] = {
-        "form": result.form,
-        "decision": result.decision,
-        "status": result.status,
-        "granted": granted,
-    }
+    shown = ResultSummary(form=result.form, decision=result.decision, status=result.status, granted=[])
     if refusal := find_answer_refusal(tx, case, content):
-        return shown | {"granted": [], "withheld": refusal}
+        shown["withheld"] = refusal
+        return shown
     if is_clerks_lookup(tx.actor, case, content):
         # A clerk may open the case for other reasons, so only the result's own page shows the answer, and counts.
-        return shown | {"granted": []}
+        return shown
+    shown["granted"] = granted
     if notes.may_read(tx.actor, case):
-        shown |= grounds_view.describe_for_staff(tx, result, content, item)
+        grounds_view.add_for_staff(tx, shown, result, content, item)
     if result.valid_until and _is_renewal_offered(tx, result, content):
         shown["renewal"] = {
             "item": family.find_renewal_item(tx.catalogue, result),
@@ -133,7 +139,9 @@ def summary(tx: Transaction, case: Case) -> dict[str, Any] | None:
             **renewal_views.describe_deadline(tx, result.term),
             **renewal_views.describe_state(tx, result),
         }
-    return shown | {"has_file": True} if result.file_sha256 and result.status == domain.VALID else shown
+    if result.file_sha256 and result.status == domain.VALID:
+        shown["has_file"] = True
+    return shown
 
 
 def _is_renewal_offered(tx: Transaction, result: Result, content: Content) -> bool:
@@ -147,45 +155,40 @@ def _is_renewal_offered(tx: Transaction, result: Result, content: Content) -> bo
     return is_due and is_holder and family.can_be_renewed(tx.catalogue, result)
 
 
-def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
+def get_result(tx: Transaction, number: str, purpose: str | None = None) -> ResultDetails:
     """Return the result of a case that the reader may see, with its content and its downloads. The access is logged."""
     filed = cases.load_case(tx.session, number) if is_case_number(number) else None
     case, result, content = require_result_of(tx, filed, number)
     access_log.log_access(tx, case, access.RESULT, purpose)
     item = tx.item(case.item, case.item_version)
-    return _view(tx, result, content, filing_day(tx.now)) | {
-        **renewal_views.describe_state(tx, result),
+    is_competent = roles.is_competent(tx.actor, case)
+    is_revocable = result.is_revocable and is_competent
+    needs_colleague = is_revocable and needs_second_officer(tx, case, REVOKE, is_mistake=True)
+    details: ResultDetails = {
+        **_view(tx, result, content, renewal_views.describe_state(tx, result)),
         "annex": annex_view(content),
         "rare_characters": domain.find_rare_characters(result, content),
         "photo": shown_photo(tx, result, item),
-        **({"remedy": content.remedy} if content.remedy else {}),
-        **_describe_closed_account(tx, case, content),
-        **({} if case is filed else {"is_without_case": True}),
         "delivered_by": case.delivered_by,
-        "seal": official_seals.seal_view(tx, result, for_staff=roles.is_competent(tx.actor, case)),
+        "seal": official_seals.seal_view(tx, result, for_staff=is_competent),
         "downloads": [download_view(row) for row in download_store.list_downloads(tx.session, result.id, MAX_SHOWN)],
-        **_revoking(tx, case, result),
+        "may_revoke": is_revocable and not needs_colleague,
+        "may_ask_to_revoke": needs_colleague,
         "reasons": list(domain.REVOCATION_REASONS),
     }
-
-
-def _describe_closed_account(tx: Transaction, case: Case, content: Content) -> dict[str, bool]:
-    """No visit has identified whoever collects this answer, so the clerk has to compare their card with it."""
+    if content.remedy:
+        details["remedy"] = content.remedy
     if tx.actor.subject != case.applicant and is_clerks_lookup(tx.actor, case, content):
-        return {"may_concern_another": True}
-    return {}
-
-
-def _revoking(tx: Transaction, case: Case, result: Result) -> dict[str, bool]:
-    """Return whether the reader may revoke the result alone, or else by asking a colleague to confirm it."""
-    is_possible = result.is_revocable and roles.is_competent(tx.actor, case)
-    is_shared = is_possible and needs_second_officer(tx, case, REVOKE, is_mistake=True)
-    return {"may_revoke": is_possible and not is_shared, "may_ask_to_revoke": is_shared}
+        # No visit has identified whoever collects this answer, so the clerk has to compare their card with it.
+        details["may_concern_another"] = True
+    if case is not filed:
+        details["is_without_case"] = True
+    return details
 
 
 def list_certificates(
     tx: Transaction, cursor: str | None, limit: int | None, account: dict[str, Any] | None = None
-) -> dict[str, Any]:
+) -> CertificateList:
     """List all the reader's own certificates with any status, the newest first.
 
     The first page also has `to_fetch`: results on paper that can be collected at a hall. Agents with a mandate have no
@@ -195,22 +198,20 @@ def list_certificates(
     size, before = require_limit(limit), decode(cursor, lambda key: parse_id(key) is not None)
     access_log.log_personal_data_access(tx, tx.actor.subject, access.RESULT)
     rows = store.list_certificates(tx.session, tx.ciphers.results, tx.actor.subject, before, size + 1)
-    day = filing_day(tx.now)
     states = renewal_views.describe_states(tx, [result for result, _ in rows])
-    shown = page(
-        rows,
-        size,
-        key=lambda row: row[0].id,
-        view=lambda row: _view(tx, *row, day) | states[row[0].id],
+    shown = CertificateList(
+        items=[_view(tx, result, content, states[result.id]) for result, content in rows[:size]],
+        next=cursor_after(rows, size, lambda row: row[0].id),
+        to_fetch=[],
     )
     if outdated := list_outdated(tx, account):
-        shown |= {"outdated": [[change["fact"] for change in found.facts] for found in outdated]}
-    uncollected = []
+        shown["outdated"] = [[change["fact"] for change in found.facts] for found in outdated]
     if before is None:
         uncollected = store.list_to_fetch(tx.session, tx.actor.subject, MAX_HELD + 1)
-    if len(uncollected) > MAX_HELD:
-        shown |= {"has_more_to_fetch": True}
-    return shown | {"to_fetch": _to_fetch(tx, uncollected[:MAX_HELD])}
+        shown["to_fetch"] = _to_fetch(tx, uncollected[:MAX_HELD])
+        if len(uncollected) > MAX_HELD:
+            shown["has_more_to_fetch"] = True
+    return shown
 
 
 def list_valid_certificates(tx: Transaction) -> list[HeldCertificate]:
@@ -229,17 +230,18 @@ def describe_held(tx: Transaction, result: Result, content: Content) -> HeldCert
     )
 
 
-def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[str, Any]:
+def _view(tx: Transaction, result: Result, content: Content, renewal: RenewalState) -> ResultView:
     item = tx.item(result.item, result.item_version)
-    view = result_view(result, withhold(tx, result, content), item, day, issuer_in(tx, result, item))
+    today = filing_day(tx.now)
+    view = result_view(result, withhold(tx, result, content), item, today, issuer_in(tx, result, item), renewal)
     period = find_renewal_period(tx, result.term)
     if period is None or result.status != domain.VALID or not family.can_be_renewed(tx.catalogue, result):
-        return view | {"renewable_from": None, "may_renew": False}
-    view |= renewal_views.describe_deadline(tx, result.term)
-    return view | {"renewable_from": period.opens_on.isoformat(), "may_renew": period.is_open(day)}
+        return view
+    deadline = renewal_views.describe_deadline(tx, result.term)
+    return {**view, **deadline, "renewable_from": period.opens_on.isoformat(), "may_renew": period.is_open(today)}
 
 
-def _to_fetch(tx: Transaction, numbers: list[str]) -> list[dict[str, Any]]:
+def _to_fetch(tx: Transaction, numbers: list[str]) -> list[ResultToFetch]:
     if not numbers:
         return []
     waiting = cases.load_cases(tx.session, numbers).values()
@@ -251,12 +253,19 @@ def _to_fetch(tx: Transaction, numbers: list[str]) -> list[dict[str, Any]]:
         paper = describe_paper(tx.places, tx.catalogue, item, case, tx.now)
         if paper and paper["state"] == READY:
             ready.append(
-                to_fetch_view(case, item, tx.places) | {"named": named.get(case.number), "place": paper["place"]}
+                ResultToFetch(
+                    case=case.number,
+                    name=item.description.get("result", {}).get("name", item.name),
+                    item_name=item.name,
+                    named=named.get(case.number),
+                    halls=contacts_of_case(tx.places, case)["halls"],
+                    place=paper["place"],
+                )
             )
     return ready
 
 
-def get_certificate(tx: Transaction, number: str) -> dict[str, Any]:
+def get_certificate(tx: Transaction, number: str) -> OwnCertificate:
     """Return one certificate of the reader, by its own number. Raise `NotFound`."""
     result, content = require_own(tx, number)
     access_log.log_personal_data_access(tx, result.holder, access.RESULT)
@@ -265,8 +274,8 @@ def get_certificate(tx: Transaction, number: str) -> dict[str, Any]:
     status = result.status_on(filing_day(tx.now))
     possible = {domain.VALID: ACTS_ON_HELD, domain.EXPIRED: {"renews", "ends"}}.get(status, ())
     has_change = any(service["effect"] == "replaces" for service in services)
-    return _view(tx, result, content, filing_day(tx.now)) | {
-        **renewal_views.describe_state(tx, result),
+    return {
+        **_view(tx, result, content, renewal_views.describe_state(tx, result)),
         "photo": shown_photo(tx, result, item),
         "services": [service for service in services if service["effect"] in possible],
         "amendments": [] if has_change else amendments_of(tx.catalogue, item),

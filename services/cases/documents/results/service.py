@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.responses.printed_results import FileDownload, ResultDownload, SealedDownload
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from onehall.contracts.errors import UNSEALED, ActionNotAllowed
@@ -29,12 +28,12 @@ class ResultEntrypoints(CasesBase):
     get_newer_certificate = rpc_in_transaction(newer_certificate.get_newer)
 
     @rpc
-    def download_result(self, number: str, language: str, purpose: str | None = None) -> dict[str, Any]:
+    def download_result(self, number: str, language: str, purpose: str | None = None) -> ResultDownload:
         with self.transaction() as tx:
             return commands.download_result(tx, self._result_keys(), number, language, purpose)
 
     @rpc
-    def download_result_file(self, number: str, purpose: str | None = None) -> commands.FileDownload:
+    def download_result_file(self, number: str, purpose: str | None = None) -> FileDownload:
         with self.transaction() as tx:
             return commands.download_file(tx, self._result_keys(), number, purpose)
 
@@ -43,10 +42,10 @@ class ResultEntrypoints(CasesBase):
     ask_for_photo = rpc_in_transaction(photos.ask_for_photo)
 
     @rpc
-    def download_sealed_result(self, number: str, purpose: str | None = None) -> dict[str, Any]:
+    def download_sealed_result(self, number: str, purpose: str | None = None) -> SealedDownload:
         with self.transaction() as tx:
             found = official_seals.download_sealed(tx, self._result_keys(), number, purpose)
-        if found["sealed"] is None:
+        if found is None:
             # only now, because the request for the seal must be saved
             raise ActionNotAllowed("download_result", UNSEALED)
         return found

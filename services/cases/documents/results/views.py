@@ -4,11 +4,25 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict, replace
+from dataclasses import replace
 from datetime import date
 from typing import Any, Final
 
+from chassis.domain.responses import LanguageText
+from chassis.domain.responses.printed_results import IssuerView, PrintedContent, PrintedResult, ResultTitle
+from chassis.domain.responses.renewals import RenewalState
 from chassis.domain.responses.result_drafts import GRANTED_ROWS
+from chassis.domain.responses.results import (
+    AnnexColumn,
+    AnnexView,
+    AutomaticChecks,
+    DownloadView,
+    ResultDays,
+    ResultHead,
+    ResultView,
+    StatedField,
+    VerifiedResult,
+)
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import is_company
 from onehall.contracts.collection import ANSWER, OUTCOMES, PAYMENT, RECEIPT
@@ -26,8 +40,6 @@ from services.cases.catalogue.result_fields import (
     label_of,
 )
 from services.cases.catalogue.result_titles import ANSWER_TITLE, INFORMATION_REPLY_TITLE, choose_receipt_title
-from services.cases.city.cross_region.city_directory import Places
-from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.issuing_authority import Issuer
 from services.cases.core.grounds.domain import DocumentProof, Outcome
 from services.cases.documents.results import (
@@ -41,8 +53,9 @@ from services.cases.documents.results import (
 )
 from services.cases.documents.results.answer_access import may_concern_another
 from services.cases.documents.results.domain import Content, Result
-from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.event_details import iso
 
+_COMMAS: Final = {"en": ", "}
 _REFUSAL: Final = {"zh-Hans": "不予办理决定书", "zh-Hant": "不予辦理決定書", "en": "Decision: refused"}
 _GRANT: Final = {"zh-Hans": "准予办理决定书", "zh-Hant": "准予辦理決定書", "en": "Decision: granted"}
 _RESULT_NAME: Final = {"zh-Hans": "办理结果", "zh-Hant": "辦理結果", "en": "Result"}
@@ -51,10 +64,16 @@ _FILED_BY: Final = {"zh-Hans": "申请单位", "zh-Hant": "申請單位", "en": 
 _CREDIT_CODE: Final = {"zh-Hans": "统一社会信用代码", "zh-Hant": "統一社會信用代碼", "en": "Unified social credit code"}
 
 
-def result_view(result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer) -> dict[str, Any]:
-    """Return the result for readers of the case. `day` is today's date in the region."""
+def result_view(
+    result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer, renewal: RenewalState
+) -> ResultView:
+    """Return the result for readers of the case, as one that cannot be renewed. `day` is today's date in the region."""
     granted = granted_in(item.description)
-    return _public(result, content, item, day, issuer) | {
+    view: ResultView = {
+        **_head(result, content, item, day, issuer),
+        **_days(result),
+        **renewal,
+        "is_not_yet_valid": result.is_not_yet_valid(day),
         "fields": fields_with_holder(result, content, item),
         "particulars": particular_rows.list_rows(content, is_company=is_company(result.holder)),
         "granted": {name: value for name, value in content.fields.items() if name in granted},
@@ -69,33 +88,36 @@ def result_view(result: Result, content: Content, item: ServiceItem, day: date, 
         "named": _named(result, content, item),
         "code": content.code,
         "reason": _reason(result, content),
-        **_company_view(result, content, item),
-        **_describe_outcome(content),
+        "renewable_from": None,
+        "may_renew": False,
     }
-
-
-def _describe_outcome(content: Content) -> dict[str, Any]:
+    if company_name := holder.find_company_name(result, content, item):
+        view["company_name"] = company_name
     if content.collection == ANSWER:
-        return {"collection": ANSWER, "may_concern_another": may_concern_another(content)}
-    if content.collection == RECEIPT:
-        return {"collection": RECEIPT}
-    return {}
+        view["collection"] = ANSWER
+        view["may_concern_another"] = may_concern_another(content)
+    elif content.collection == RECEIPT:
+        view["collection"] = RECEIPT
+    return view
 
 
-def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Issuer) -> dict[str, Any]:
-    """Return the content of the printed document in every language, of which the gateway chooses one.
+def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Issuer) -> PrintedResult:
+    """Return the printed document in every language, of which the gateway chooses one."""
+    printed = describe_printed_content(result, content, item, issuer)
+    return {**printed, **_days(result), "result": result.id, "code": content.code}
 
-    `issuer` has the codes by which a seal service knows the authority.
-    """
+
+def describe_printed_content(result: Result, content: Content, item: ServiceItem, issuer: Issuer) -> PrintedContent:
     declared = item.description.get("result", {})
     days = declared.get("validity") or find_granted_days(item.description)
     is_payment = declared.get("form") == "payment" and content.collection not in OUTCOMES
     is_on_paper = not (result.file_sha256 and "download" in item.procedure.delivery)
-    return _public(result, content, item, result.issued_on, issuer) | {
-        "issuer": asdict(issuer),
-        "result": result.id,
+    return {
+        **_head(result, content, item, result.issued_on, issuer),
+        "issuer": IssuerView(
+            authority=issuer.authority, name=issuer.name, official_code=issuer.official_code, seal=issuer.seal
+        ),
         "case": result.number,
-        "code": content.code,
         "reason": _reason(result, content),
         "remedy": content.remedy,
         "legal_basis": item.description.get("legal_basis", {}),
@@ -103,7 +125,7 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
         "fields": list_printed_fields(result, content, item),
         "annex": annex_view(content),
         "person": content.person,
-        "ended_licence": content.ended_licence,
+        "ended_licence": dict(content.ended_licence),
         "is_automatic": content.is_automatic,
         "checked": _describe_checked(content),
         "collection": PAYMENT if is_payment else content.collection,
@@ -113,13 +135,13 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
     }
 
 
-def list_printed_fields(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
+def list_printed_fields(result: Result, content: Content, item: ServiceItem) -> list[StatedField]:
     fields = fields_with_holder(result, content, item)
     particulars = particular_rows.list_rows(content, is_company=is_company(result.holder))
     return [*fields, *_list_result_name(result, content, item), *particulars]
 
 
-def _describe_checked(content: Content) -> dict[str, Any] | None:
+def _describe_checked(content: Content) -> AutomaticChecks | None:
     """Return what an automatic approval says about itself, if it has recorded that."""
     if not content.is_automatic or content.grounds is None:
         return None
@@ -129,7 +151,7 @@ def _describe_checked(content: Content) -> dict[str, Any] | None:
     }
 
 
-def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str, Any]:
+def title_view(result: Result, content: Content, item: ServiceItem) -> ResultTitle:
     """Return the data for the title of a result: its form, its name, the name of its item, and whom it is about."""
     return {
         "form": result.form,
@@ -139,8 +161,8 @@ def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str,
     }
 
 
-def granted_fields(content: Content, item: ServiceItem) -> list[dict[str, Any]]:
-    """Return what the office has granted, in the form of `_fields`."""
+def granted_fields(content: Content, item: ServiceItem) -> list[StatedField]:
+    """Return what the office has granted."""
     names = {*granted_in(item.description), *GRANTED_ROWS}
     return [
         each for each in (*stated_fields(content, item), *particular_rows.list_rows(content)) if each["name"] in names
@@ -156,14 +178,14 @@ def _named(result: Result, content: Content, item: ServiceItem) -> str | None:
     return str(content.fields.get(item.named_by or "") or result.company["name"])
 
 
-def fields_with_holder(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
-    """Return `_fields`. A company's result begins with its name and code, whether or not the form asks for them.
+def fields_with_holder(result: Result, content: Content, item: ServiceItem) -> list[StatedField]:
+    """Return `stated_fields`. A company's result begins with its name and code, whether or not the form asks for them.
     They come last if a person is the holder."""
     fields = stated_fields(content, item)
     if result.company is None:
         return fields
     known = {**known_in(item.description), **content.schemas}
-    first = []
+    first: list[StatedField] = []
     for fact, name, title, value in (
         (applicant_facts.COMPANY_NAME, "holder_name", _COMPANY_NAME, result.company["name"]),
         (applicant_facts.CREDIT_CODE, "holder_code", _CREDIT_CODE, result.company["credit_code"]),
@@ -178,7 +200,7 @@ def fields_with_holder(result: Result, content: Content, item: ServiceItem) -> l
     return first + others
 
 
-def stated_fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> list[dict[str, Any]]:
+def stated_fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> list[StatedField]:
     """Return what a result says, each field with its title, its value, and the labels of its choices. `is_public`
     returns only what everybody may know."""
     known = {**known_in(item.description), **content.schemas}
@@ -194,69 +216,75 @@ def stated_fields(content: Content, item: ServiceItem, *, is_public: bool = Fals
         if f"{name}_other" not in own_rows and (other := stated_details.label_other(questions, name, shown)):
             labels = {**labels, **other}
             in_labels.add(f"{name}_other")
-        title = known[name]["x-title"] if name in content.schemas else label_of(item.description, name)
-        fields.append(_field(name, known[name], value, labels) | {"title": title} | _mark(content, name))
+        stated = describe_field(name, known[name], value, labels)
+        if name not in content.schemas:
+            stated["title"] = label_of(item.description, name)
+        if value_grounds.is_marked(content, name):
+            stated["is_statement"] = True
+        fields.append(stated)
     return [field for field in fields if field["name"] not in in_labels]
 
 
-def _mark(content: Content, name: str) -> dict[str, bool]:
-    return {"is_statement": True} if value_grounds.is_marked(content, name) else {}
-
-
-def describe_values(schemas: dict[str, Any], values: Mapping[str, Any]) -> list[dict[str, Any]]:
+def describe_values(schemas: dict[str, Any], values: Mapping[str, Any]) -> list[StatedField]:
     """Describe the values that have a schema as a result would state them."""
     return [describe_value(schemas, values, name) for name in schemas if name in values]
 
 
-def describe_value(schemas: dict[str, Any], values: Mapping[str, Any], name: str) -> dict[str, Any]:
-    return _field(name, schemas[name], values[name], identity_document_labels.labels_of(name, schemas, values))
+def describe_value(schemas: dict[str, Any], values: Mapping[str, Any], name: str) -> StatedField:
+    return describe_field(name, schemas[name], values[name], identity_document_labels.labels_of(name, schemas, values))
 
 
-def _field(name: str, schema: Mapping[str, Any], value: Any, labels: Mapping[str, Any]) -> dict[str, Any]:
-    return {
-        "name": name,
-        "title": schema["x-title"],
-        "value": money_format.normalized(schema, value),
-        "format": schema.get("format", schema.get("x-kind")),
-        "labels": labels,
-    } | spelling_of({**schema, "x-labels": labels}, value)
+def describe_field(name: str, schema: Mapping[str, Any], value: Any, labels: dict[str, LanguageText]) -> StatedField:
+    """Several choices become one value with one label, since clients expect no array."""
+    field = StatedField(
+        name=name,
+        title=schema["x-title"],
+        value=money_format.normalized(schema, value),
+        format=schema.get("format", schema.get("x-kind")),
+        labels=labels,
+    )
+    if isinstance(value, list):
+        chosen = [str(code) for code in value]
+        field["value"] = ",".join(chosen)
+        field["labels"] = {**labels, field["value"]: _join_labels(chosen, labels, schema["x-title"])}
+    elif unit := decimals.units_of(schema):
+        field["unit"] = unit
+    return field
 
 
-def annex_view(content: Content) -> list[dict[str, Any]]:
-    """Return a table for each group. A row has its cells in the form of `_fields`, without the empty ones."""
+def _join_labels(chosen: list[str], labels: Mapping[str, LanguageText], languages: Iterable[str]) -> LanguageText:
+    joined = {}
+    for language in languages:
+        names = [labels.get(code, {}).get(language, code) for code in chosen]
+        joined[language] = _COMMAS.get(language, "、").join(names)
+    return joined
+
+
+def annex_view(content: Content) -> list[AnnexView]:
+    """Return a table for each group. A row has its cells without the empty ones."""
     tables = []
     for table in content.annex:
         group = questions_of({"properties": {table["name"]: table["schema"]}})[table["name"]]
         columns = [group.columns[name] for name in table["columns"]]
         rows = [[_cell(group, column, row) for column in columns if column.name in row] for row in table["rows"]]
-        heads = [{"name": column.name, "title": column.title} for column in columns]
-        mark = _mark(content, value_grounds.name_table(group.name))
-        tables.append({"name": group.name, "title": group.title, "columns": heads, "rows": rows, **mark})
+        heads = [AnnexColumn(name=column.name, title=dict(column.title)) for column in columns]
+        view = AnnexView(name=group.name, title=dict(group.title), columns=heads, rows=rows)
+        if value_grounds.is_marked(content, value_grounds.name_table(group.name)):
+            view["is_statement"] = True
+        tables.append(view)
     return tables
 
 
-def _cell(group: Question, column: Question, row: Mapping[str, Any]) -> dict[str, Any]:
+def _cell(group: Question, column: Question, row: Mapping[str, Any]) -> StatedField:
     value = row[column.name]
     chosen = value if isinstance(value, list) else [value]
     labels = column.schema.get("x-labels", {}) | stated_details.label_other(group.columns, column.name, row)
     # 200 rows would otherwise repeat every choice
-    return _field(column.name, column.schema, value, {code: labels[code] for code in chosen if code in labels})
+    return describe_field(column.name, column.schema, value, {code: labels[code] for code in chosen if code in labels})
 
 
 def _is_public(field: Mapping[str, Any]) -> bool:
     return bool(field.get(PUBLIC)) and not field.get("x-identifies")
-
-
-def spelling_of(field: Mapping[str, Any], value: Any) -> dict[str, Any]:
-    """Return the unit of a number. Several choices become one value with one label, since clients expect no array."""
-    if not isinstance(value, list):
-        return {"unit": unit} if (unit := decimals.units_of(field)) else {}
-    labels, chosen = field.get("x-labels", {}), [*map(str, value)]
-    label = {
-        language: (", " if language == "en" else "、").join(labels.get(each, {}).get(language, each) for each in chosen)
-        for language in field["x-title"]
-    }
-    return {"value": ",".join(chosen), "labels": {**labels, ",".join(chosen): label}}
 
 
 def _reason(result: Result, content: Content) -> str | None:
@@ -265,7 +293,7 @@ def _reason(result: Result, content: Content) -> str | None:
 
 def verified_view(
     result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer, documents: Iterable[Any]
-) -> dict[str, Any]:
+) -> VerifiedResult:
     """Return the result for anybody with the code, without the holder and the reason, and only with fields that are
     public.
 
@@ -275,7 +303,10 @@ def verified_view(
     public = stated_fields(_with_family_number(result, content, item), item, is_public=True)
     if content.collection == ANSWER:
         public = []
-    return _public(result, content, item, day, issuer) | {
+    return {
+        **_head(result, content, item, day, issuer),
+        **_days(result),
+        "is_not_yet_valid": result.is_not_yet_valid(day),
         "fields": [*_list_result_name(result, content, item), *public],
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
         # the API promises this member, but the reason is not public
@@ -311,7 +342,7 @@ def _may_be_personal_number(result: Result, content: Content, item: ServiceItem)
     return any(map(id_number, re.findall("(?=([0-9]{17}[0-9Xx]))", number)))
 
 
-def _list_result_name(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
+def _list_result_name(result: Result, content: Content, item: ServiceItem) -> list[StatedField]:
     """Return the row by which a decision names a result that is not electronic. The name is not its title, because a
     decision must not pass for the licence."""
     declared = item.result
@@ -325,7 +356,7 @@ def _list_result_name(result: Result, content: Content, item: ServiceItem) -> li
         or not (declared.effect is None or result.paper == declared.code)
     ):
         return []
-    return [_field("result_name", {"x-title": _RESULT_NAME}, name, {name: declared.name})]
+    return [describe_field("result_name", {"x-title": _RESULT_NAME}, name, {name: declared.name})]
 
 
 def _is_new(content: Content) -> bool:
@@ -333,23 +364,20 @@ def _is_new(content: Content) -> bool:
     return content.grounds is not None
 
 
-def to_fetch_view(case: Case, item: ServiceItem, places: Places) -> dict[str, Any]:
-    """Return what somebody needs to collect a result on paper: its name, and the halls with their opening hours."""
-    declared: dict[str, Any] = item.description.get("result", {})
-    return {
-        "case": case.number,
-        "name": declared.get("name", item.name),
-        "item_name": item.name,
-        "halls": contacts_of_case(places, case)["halls"],
-    }
+def download_view(row: Any) -> DownloadView:
+    view = DownloadView(at=time_view(row.at), channel=row.channel, actor=row.actor, language=row.language)
+    if row.hall:
+        view["hall"] = row.hall
+    return view
 
 
-def download_view(row: Any) -> dict[str, Any]:
-    taken = {"at": time_view(row.at), "channel": row.channel, "actor": row.actor, "language": row.language}
-    return taken | ({"hall": row.hall} if row.hall else {})
+def _days(result: Result) -> ResultDays:
+    return ResultDays(
+        issued_on=result.issued_on.isoformat(), valid_until=iso(result.valid_until), valid_from=iso(result.valid_from)
+    )
 
 
-def _public(result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer) -> dict[str, Any]:
+def _head(result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer) -> ResultHead:
     return {
         "number": result.document_number,
         "form": result.form,
@@ -359,10 +387,6 @@ def _public(result: Result, content: Content, item: ServiceItem, day: date, issu
         "department": result.department,
         # if only the code is known, the gateway finds the name
         "department_name": issuer.name or {},
-        "issued_on": result.issued_on.isoformat(),
-        "valid_until": result.valid_until.isoformat() if result.valid_until else None,
-        "valid_from": result.valid_from.isoformat() if result.valid_from else None,
-        "is_not_yet_valid": result.is_not_yet_valid(day),
         "has_validity": _has_validity(result, item),
         "is_period_statement": bool(result.valid_from or result.valid_until)
         and value_grounds.is_marked(content, value_grounds.PERIOD),
@@ -404,7 +428,3 @@ def _name_service(content: Content, item: ServiceItem) -> dict[str, str]:
         situation = content.situation[language]
         names[language] += f" ({situation})" if language == "en" else f"（{situation}）"
     return names
-
-
-def _company_view(result: Result, content: Content, item: ServiceItem) -> dict[str, str]:
-    return {"company_name": name} if (name := holder.find_company_name(result, content, item)) else {}

@@ -14,6 +14,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.domain.responses.drafts import HandedDraft, HandoverCode, HandoverPreview
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import may_file
@@ -47,8 +48,8 @@ _TAKE = text(
 )
 
 
-def offer(tx: Transaction, draft_id: str) -> dict[str, Any]:
-    """Return a code that opens the draft on the person's other device: `{"token", "expires_at"}`.
+def offer(tx: Transaction, draft_id: str) -> HandoverCode:
+    """Return a code that opens the draft on the person's other device.
 
     The code cannot be read again later.
     """
@@ -59,7 +60,7 @@ def offer(tx: Transaction, draft_id: str) -> dict[str, Any]:
     return {"token": token, "expires_at": time_view(tx.now + TTL)}
 
 
-def peek(tx: Transaction, token: str) -> dict[str, Any]:
+def peek(tx: Transaction, token: str) -> HandoverPreview:
     """Return the service item of the draft that the code opens.
 
     This does not use up the code, because a browser may load a link before anybody clicks it.
@@ -70,7 +71,7 @@ def peek(tx: Transaction, token: str) -> dict[str, Any]:
     return {"item": item}
 
 
-def take(tx: Transaction, token: str) -> dict[str, Any]:
+def take(tx: Transaction, token: str) -> HandedDraft:
     """Use up the code, and return the id of the draft that it opens.
 
     A used, expired or foreign code always gives the same `NotFound`.

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from chassis.domain.responses.documents import DocumentsView, OfferView
+from chassis.domain.responses.documents import DocumentsView
+from chassis.domain.responses.evidence import OfferView
 from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import joint_documents

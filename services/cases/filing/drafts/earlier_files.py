@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.responses.documents import StoredAttachment
 from services.cases.core.holdings.subject import Subject, load_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import reusable_files
@@ -12,7 +11,7 @@ from services.cases.filing.drafts import for_whom, prefills
 from services.cases.filing.drafts.queries import load_draft
 
 
-def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[str, Any]]]:
+def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[StoredAttachment]]:
     """Map the documents of a draft or case to the files that were handed in for them the last time.
 
     `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`.

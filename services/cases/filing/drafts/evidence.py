@@ -12,6 +12,8 @@ from datetime import timedelta
 from functools import partial
 from typing import Any, Final
 
+from chassis.domain.responses.evidence import DraftEvidence, EvidenceState, FetchableDocument
+from chassis.domain.responses.items import NamedItem
 from chassis.domain.working_days import day_of
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
@@ -98,8 +100,8 @@ class RegistryLookup:
 
 
 def list_of_draft(
-    tx: Transaction, draft: Draft, item: ServiceItem, offered: Sequence[Mapping[str, Any]]
-) -> list[dict[str, Any]]:
+    tx: Transaction, draft: Draft, item: ServiceItem, offered: Sequence[FetchableDocument]
+) -> list[DraftEvidence]:
     """Return every document that a registry can give or has given for the draft. Items without such documents need no
     query.
 
@@ -112,7 +114,7 @@ def list_of_draft(
     existing = evidence_of(tx, draft.id)
     items = {each["document"]: each["items"] for each in offered}
     shown = [
-        _view(tx, draft, item, lookup, existing.get(document)) | {"items": items.get(document, [])}
+        _view(tx, draft, item, lookup, existing.get(document), items.get(document, []))
         for document, lookup in sources.items()
         if document in existing or (document in items and _has_registry(tx, lookup.source))
     ]
@@ -137,7 +139,7 @@ def list_statuses(tx: Transaction, draft_id: str) -> dict[str, str]:
     return {code: evidence.status for code, (evidence, _) in evidence_of(tx, draft.id).items() if code in lookups}
 
 
-def consent(tx: Transaction, draft_id: str, document: object, answers: Mapping[str, Any]) -> dict[str, Any]:
+def consent(tx: Transaction, draft_id: str, document: object, answers: Mapping[str, Any]) -> EvidenceState:
     """Record the applicant's consent and query the registry.
 
     The registry finds the document by some of the `answers`. These are saved in the draft; all others are ignored. A
@@ -152,7 +154,7 @@ def consent(tx: Transaction, draft_id: str, document: object, answers: Mapping[s
     evidence, content = evidence_of(tx, draft.id).get(lookup.source.document) or (_new_of(draft, lookup), Content())
     is_fetched = evidence.status in domain.FETCHED
     if is_fetched and lookup.is_met_by(draft, content):
-        return _state(evidence)
+        return views.state_view(evidence)
     if is_fetched or is_outdated(lookup.source, lookup.form_of(draft), content):
         evidence = domain.restarted(_withdraw(tx, draft, lookup, evidence) if is_fetched else evidence)
     _require_keys(lookup, draft, item)
@@ -164,10 +166,10 @@ def consent(tx: Transaction, draft_id: str, document: object, answers: Mapping[s
     if evidence.status == domain.USED:
         # a certificate of the applicant's own is used at once, without asking them to check it
         _fill_in(tx, draft, item, lookup, content)
-    return _state(evidence)
+    return views.state_view(evidence)
 
 
-def decide(tx: Transaction, draft_id: str, document: object, act: object) -> dict[str, Any]:
+def decide(tx: Transaction, draft_id: str, document: object, act: object) -> EvidenceState:
     """Record the applicant's decision about a registry's response.
 
     They can `use` it to fill in the form, `decline` it, or `withdraw` the consent.
@@ -180,7 +182,7 @@ def decide(tx: Transaction, draft_id: str, document: object, act: object) -> dic
     if evidence is None or lookup is None:
         raise NotFound("evidence", str(document)[:64])
     if act == domain.WITHDRAW:
-        return _state(_withdraw(tx, draft, lookup, evidence))
+        return views.state_view(_withdraw(tx, draft, lookup, evidence))
     if act == domain.USE and (content.is_lost or not lookup.is_met_by(draft, content)):
         raise ActionNotAllowed(domain.USE, "lost" if content.is_lost else "changed")
     evidence = domain.decided(evidence, str(act), day_of(tx.now))
@@ -189,7 +191,7 @@ def decide(tx: Transaction, draft_id: str, document: object, act: object) -> dic
     else:
         store.save_content(tx.session, tx.ciphers.evidence, evidence.id, None)
     store.save(tx.session, evidence)
-    return _state(evidence)
+    return views.state_view(evidence)
 
 
 def list_requested(
@@ -359,21 +361,15 @@ def _new_of(draft: Draft, lookup: RegistryLookup) -> Evidence:
     return new_from(lookup.source, draft.applicant, lookup.item["code"], draft=draft.id)
 
 
-def _state(evidence: Evidence) -> dict[str, Any]:
-    return {"id": evidence.id, "status": evidence.status}
-
-
 def _view(
-    tx: Transaction, draft: Draft, item: ServiceItem, lookup: RegistryLookup, existing: tuple[Evidence, Content] | None
-) -> dict[str, Any]:
-    """Describe one document for the applicant, and what they can do about it now.
-
-    `keys` are the fields of the form whose answers the registry gets. `asked` are the fields that must be filled in
-    before that. `filled` are the fields that the registry has filled in. `own` are those of the `keys` that can have
-    the applicant's own ID number, because the document names its holders. `issued_by` is the name of the issuer, if the
-    document has it. `is_changed` says that the answers in `keys` have changed since the request. `check` compares the
-    form with the registry's response.
-    """
+    tx: Transaction,
+    draft: Draft,
+    item: ServiceItem,
+    lookup: RegistryLookup,
+    existing: tuple[Evidence, Content] | None,
+    served: list[NamedItem],
+) -> DraftEvidence:
+    """Describe one document for the applicant, and what they can do about it now."""
     document, source = lookup.source.document, lookup.source
     name = next(each["name"] for each in lookup.item["documents"] if each["code"] == document)
     evidence, content = existing or (None, Content())
@@ -391,18 +387,16 @@ def _view(
         )
         # the page says that the registry's answers replace these
         compared = tuple(field for field in comparison.fields if lookup.fields.get(field.field) in lookup.answers)
-    return (
-        seen
-        | views.source_view(source, tx.catalogue, name, lookup.keys)
-        | {
-            "filled": [name for name in lookup.answers if draft.sources.get(name) == REGISTER],
-            "asked": _fields_of_keys(lookup, item),
-            "own": [lookup.fields[field] for key, field in source.keys.items() if key in holders_of(source.paper)],
-            "is_changed": is_changed,
-            "issued_by": issuer_in(source.paper, content.fields),
-            "check": form_comparison.view(compared, lookup.item, None),
-        }
-    )
+    return {
+        **seen,
+        **views.fetchable_view(source, tx.catalogue, name, lookup.keys, served),
+        "filled": [name for name in lookup.answers if draft.sources.get(name) == REGISTER],
+        "asked": _fields_of_keys(lookup, item),
+        "own": [lookup.fields[field] for key, field in source.keys.items() if key in holders_of(source.paper)],
+        "is_changed": is_changed,
+        "issued_by": issuer_in(source.paper, content.fields),
+        "check": form_comparison.view(compared, lookup.item, None),
+    }
 
 
 def _allowed_actions(evidence: Evidence, content: Content, *, is_changed: bool) -> list[str]:

@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import Row
 
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.responses.drafts import ExistingApplication
 from chassis.util.timestamps import time_view
 from onehall.contracts.authorization import Target, is_applicant
 from services.cases.catalogue import district_selection
@@ -63,34 +64,37 @@ _LIST: Final = Prepared(
 )
 
 
-def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
+def list_existing(tx: Transaction, item: ServiceItem) -> list[ExistingApplication]:
     """List the applicant's open applications for an item, and their results that are valid, the newest first. For a
     joint item, these are the ones for its parts. A result that may be renewed is left out, since applying again is then
-    right. Those for the same service in another district have its `region_name`.
+    right.
 
-    `number` is None for a part of a joint case that has not begun. An agent learns only of what their mandate covers.
+    An agent learns only of what their mandate covers.
     """
     own = [item.code, *(part.item for part in item.parts)] if item.is_joint else [item.code]
     items = [sibling for code in own for sibling in district_selection.codes_of(tx.catalogue, code)]
     lasting = [code for code in items if _is_lasting(tx, code)]
     today = filing_day(tx.now)
     params = {"applicant": tx.actor.subject, "items": items, "lasting": lasting, "today": today}
-    return [
-        {
-            "number": row.number,
-            "joint": row.joint,
-            "item_name": tx.catalogue.name_of(row.item),
-            **({} if row.item in own else {"region_name": tx.places.name_of(tx.catalogue.get(row.item).region)}),
-            "named": read_name(tx, row.named),
-            "is_open": row.status in (*OPEN, "waiting"),
-            "submitted_at": time_view(row.submitted_at),
-            "valid_until": row.valid_until.isoformat() if row.valid_until else None,
-            "too_early_until": describe_wait(tx, _read_term(row)),
-        }
-        for row in _LIST.execute(tx.session, params)
-        if is_applicant(tx.actor, Target(tx.actor.subject, row.item, row.number, row.joint, row.joint_item))
-        and not is_renewable(tx, _read_term(row))
-    ]
+    listed = []
+    for row in _LIST.execute(tx.session, params):
+        target = Target(tx.actor.subject, row.item, row.number, row.joint, row.joint_item)
+        if not is_applicant(tx.actor, target) or is_renewable(tx, _read_term(row)):
+            continue
+        existing = ExistingApplication(
+            number=row.number,
+            joint=row.joint,
+            item_name=tx.catalogue.name_of(row.item),
+            named=read_name(tx, row.named),
+            is_open=row.status in (*OPEN, "waiting"),
+            submitted_at=time_view(row.submitted_at),
+            valid_until=row.valid_until.isoformat() if row.valid_until else None,
+            too_early_until=describe_wait(tx, _read_term(row)),
+        )
+        if row.item not in own:
+            existing["region_name"] = tx.places.name_of(tx.catalogue.get(row.item).region)
+        listed.append(existing)
+    return listed
 
 
 def _read_term(row: Row[Any]) -> Term:

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.domain.name_comparison import is_same_name
+from chassis.domain.responses.items import FamilyService
 from chassis.domain.responses.licence_changes import ChangeDraft, OutdatedLicence, OutdatedLicences, PreparedChanges
-from chassis.domain.responses.licences import FamilyService
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed, ItemNotOnline, NotPermitted, TooManyDrafts
 from onehall.contracts.questions import held_licence

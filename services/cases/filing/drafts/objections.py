@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.domain.responses.objections import Disputable
+from chassis.domain.responses.evidence import Disputable
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.catalogue.in_memory import ServiceItem

@@ -13,7 +13,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from chassis.domain.responses.documents import BY_UPLOAD, OfferView
+from chassis.domain.responses.evidence import BY_UPLOAD, OfferView
 from chassis.domain.working_days import day_of
 from onehall.contracts import access
 from onehall.contracts.errors import Fault, InvalidInput
@@ -30,7 +30,6 @@ from services.cases.documents.evidence import (
     listed_documents,
     reading,
     store,
-    views,
 )
 from services.cases.documents.evidence.choices import Choice, ChoiceFinder, describe_choices
 from services.cases.documents.evidence.domain import Content, Evidence
@@ -101,8 +100,7 @@ def _add_evidence(tx: Transaction, offer: OfferView, evidence: Evidence, content
         offer["choices"] = listed_documents.describe_entries(tx, evidence, content)
         evidence = replace(evidence, status=domain.PROVIDED)
     opened = listed_documents.open_content(tx, evidence, content)
-    view = views.evidence_view(evidence, opened, tx.catalogue, [], is_shown=True)
-    offer["evidence"] = view | listed_documents.describe_picked(tx, evidence, opened)
+    offer["evidence"] = listed_documents.describe_opened(tx, evidence, opened)
 
 
 def choose(tx: Transaction, draft_id: str, wanted: Mapping[str, str | None]) -> list[str]:
@@ -304,5 +302,6 @@ def _ask(
 
 
 def _has_personal_data(offer: OfferView) -> bool:
-    evidence = offer["evidence"] or {}
-    return bool(evidence.get("fields")) or any(choice["fields"] for choice in offer["choices"])
+    if offer["evidence"] and offer["evidence"]["fields"]:
+        return True
+    return any(choice["fields"] for choice in offer["choices"])

@@ -66,13 +66,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     """Return the draft with the version of its item with which it was begun, and the validation errors (`faults`) of
     its answers.
 
-    `registers` are the documents that registries can give for it (`drafts.evidence`). `hindrances` are the conditions
-    that its answers do not meet. `costs` are the fees (`catalogue.fees`). The access is logged if the reader is not
-    the applicant.
-
-    Only clerks get `existing` and `repeats`. `existing` has the person's open applications and valid results for the
-    item, because a clerk skips the page that shows them. `repeats` are cases that have the same answers.
-    `may_accept` says whether the reader is a clerk who may accept the case as soon as it is filed.
+    The access is logged if the reader is not the applicant.
     """
     draft = load_draft(tx, draft_id)
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)

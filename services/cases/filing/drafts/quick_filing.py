@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.responses.drafts import FilledDraft
+from chassis.domain.responses.evidence import FetchableDocument
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases.catalogue.evidence_kinds import holders_of
 from services.cases.catalogue.in_memory import ServiceItem
@@ -19,7 +21,7 @@ from services.cases.filing.drafts import evidence
 from services.cases.filing.drafts.evidence import REGISTER, RegistryLookup
 
 
-def registry_documents_of(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
+def registry_documents_of(tx: Transaction, item: ServiceItem) -> list[FetchableDocument]:
     """Describe the documents that registries can give now, so that the applicant can consent to all of them at once.
 
     The list is empty if the item has no `confirmation`.
@@ -32,7 +34,7 @@ def registry_documents_of(tx: Transaction, item: ServiceItem) -> list[dict[str, 
 
 def begin(
     tx: Transaction, draft_id: str, item: str, account: Mapping[str, Any] | None, typed: Mapping[str, Any]
-) -> dict[str, Any]:
+) -> FilledDraft:
     """Begin a draft with what the platform knows, and query every registry that can give a document for it.
 
     `typed` has the applicant's answers to the fields in `found_by`. If a registry needs the ID number of a document's
@@ -53,7 +55,7 @@ def begin(
     return fill_in(tx, draft_id)
 
 
-def fill_in(tx: Transaction, draft_id: str) -> dict[str, Any]:
+def fill_in(tx: Transaction, draft_id: str) -> FilledDraft:
     """Fill in the draft with everything that registries have returned so far. Return the status of each document."""
     statuses = evidence.list_statuses(tx, draft_id)
     provided = [document for document, status in statuses.items() if status == domain.PROVIDED]

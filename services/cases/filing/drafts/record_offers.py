@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Any
 
-from chassis.domain.responses.documents import BY_UPLOAD, ChoiceView, OfferView, RecordTerms
+from chassis.domain.responses.evidence import BY_UPLOAD, ChoiceView, OfferView, RecordTerms
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.records.protocol import Holder
 from services.cases.catalogue.evidence_kinds import ID_NUMBER

@@ -7,7 +7,8 @@ from typing import Any
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.responses.documents import DocumentsView
-from chassis.domain.responses.drafts import SavedDraft
+from chassis.domain.responses.drafts import FilledDraft, SavedDraft
+from chassis.domain.responses.evidence import EvidenceState
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.core.base import CasesBase, rpc_in_transaction, rpc_of_filer
@@ -76,7 +77,7 @@ class DraftEntrypoints(CasesBase):
         document: str,
         answers: dict[str, Any] | None = None,
         id_number: str | None = None,
-    ) -> dict[str, Any]:
+    ) -> EvidenceState:
         """Query a registry for a document that can fill in a part of the draft.
 
         `answers` are saved in the draft first. `id_number` is the applicant's ID number as `identity` has confirmed it.
@@ -102,7 +103,7 @@ class DraftEntrypoints(CasesBase):
         account: dict[str, Any] | None,
         id_number: str | None,
         typed: dict[str, Any],
-    ) -> dict[str, Any]:
+    ) -> FilledDraft:
         """Begin a draft, and query all registries that can fill in a part of it (`drafts.quick_filing`).
 
         `typed` has the answers that the registries need to find the person's documents. `id_number` is the applicant's

@@ -7,16 +7,22 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from chassis.domain.responses.drafts import ConditionQuestion, FilingStart, Hindrance
+from chassis.domain.responses.open_data import ItemDescription
 from chassis.domain.silent_sign_in import require_usual_sign_in
+from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.questions import list_account_questions
 from services.cases.core.route_check import require_route
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
-from services.cases.documents.for_whom.question import requires_account
+from services.cases.documents.for_whom.question import find_for_page, narrow_to_offer, requires_account
 from services.cases.documents.prefilling.queries import known_answers
+from services.cases.documents.results.licences import choices as licence_choices
+from services.cases.filing.drafts import quick_filing, record_offers
 from services.cases.filing.drafts.existing_applications import list_existing
+from services.cases.filing.drafts.for_offer import add_offer
 from services.cases.filing.drafts.queries import list_drafts
 from services.cases.filing.eligibility import domain
 from services.cases.filing.eligibility.own_certificates import iterate_own_certificates
@@ -26,51 +32,73 @@ from services.cases.rules.case_number import filing_day
 
 
 def get_start(
-    tx: Transaction, item: str, account: Mapping[str, Any] | None, answers: Mapping[str, Any]
-) -> dict[str, Any]:
-    """Return `{"drafts", "existing", "questions", "hindrances"}` for the page before a form.
+    tx: Transaction, described: ItemDescription, account: Mapping[str, Any] | None, answers: Mapping[str, Any]
+) -> FilingStart:
+    """Return what the page before a form shows. `described` is the response of `get_item`.
 
-    `answers` are dates that the person has typed on that page. `questions` are the dates that decide a condition, each
-    with the known answer and its source. Dates that the platform knows and that meet the condition are left out. Nobody
-    is refused for a condition, because the department decides. Raise `InvalidInput` for an answer that is not a date,
-    `ItemNotOnline`, or the errors of `require_verified`.
+    `answers` are dates that the person has typed on that page. Nobody is refused for a condition, because the
+    department decides. Raise `InvalidInput` for an answer that is not a date, `ItemNotOnline`, or the errors of
+    `require_verified`.
     """
-    offered = tx.catalogue.get_online(item)
-    require_route(tx.catalogue, tx.actor, offered)
-    require_verified(tx, item, account)
-    if tx.actor.is_silent and (list_account_questions(offered) or requires_account(tx.catalogue, offered)):
+    item = tx.catalogue.get_online(described["code"])
+    require_route(tx.catalogue, tx.actor, item)
+    require_verified(tx, item.code, account)
+    if tx.actor.is_silent and (list_account_questions(item) or requires_account(tx.catalogue, item)):
         # ask now, so that nobody fills in a form that they cannot send
         require_usual_sign_in(tx.actor)
-    drafts, existing = list_drafts(tx, item)["items"], list_existing(tx, offered)
-    conditions: Sequence[Mapping[str, Any]] = offered.description.get("conditions", ())
+    drafts = list_drafts(tx, item.code)["items"]
+    existing = list_existing(tx, item)
+    questions, hindrances = _check_conditions(tx, item, account, answers)
+    for hindrance in hindrances:
+        if certificate := hindrance["certificate"]:
+            existing = [earlier for earlier in existing if earlier["number"] != certificate["case"]]
+    if may_file(tx.actor, item.code):
+        described = add_offer(tx, licence_choices.offer(tx, described, tx.actor.subject, {}), account)
+    for_whom = find_for_page(tx, item, {})
+    if "list_offer" in described:
+        for_whom = narrow_to_offer(for_whom)
+    return FilingStart(
+        item=described,
+        drafts=drafts,
+        existing=existing,
+        questions=questions,
+        hindrances=hindrances,
+        for_whom=for_whom,
+        registers=quick_filing.registry_documents_of(tx, item),
+        record_offers=record_offers.list_first_offers(tx, item),
+    )
+
+
+def _check_conditions(
+    tx: Transaction, item: ServiceItem, account: Mapping[str, Any] | None, answers: Mapping[str, Any]
+) -> tuple[list[ConditionQuestion], list[Hindrance]]:
+    """Dates that the platform knows, and that meet their condition, are not asked."""
+    conditions: Sequence[Mapping[str, Any]] = item.description.get("conditions", ())
     if not conditions:
-        return {"drafts": drafts, "existing": existing, "questions": [], "hindrances": []}
-    given = _require_days(offered, domain.condition_fields(conditions), answers)
-    known = known_answers(tx, item, account, given) | {name: (value, None) for name, value in given.items()}
-    days = {
-        name: date.fromisoformat(known[name][0])
-        for name in domain.condition_fields(conditions)
-        if name in known and validation.is_day(known[name][0])
-    }
-    held = {
-        certificate_type: next(iterate_own_certificates(tx, certificate_type, account or {}), None)
-        for certificate_type in domain.certificate_types_of(conditions)
-    }
-    is_held = {certificate_type: bool(each) for certificate_type, each in held.items()}
-    found = list(domain.unmet_conditions(conditions, days, is_held, filing_day(tx.now)))
-    unmet_fields = {each.field for each in found}
-    unmet_views = [unmet_condition_view(tx, unmet, held.get(unmet.certificate_type or "")) for unmet in found]
-    already_shown = {each["certificate"]["case"] for each in unmet_views if each["certificate"]}
-    return {
-        "drafts": drafts,
-        "existing": [each for each in existing if each["number"] not in already_shown],
-        "questions": [
-            {"field": name, "value": known.get(name, (None, None))[0], "source": known.get(name, (None, None))[1]}
-            for name in domain.condition_fields(conditions)
-            if name not in days or name in unmet_fields or name in given
-        ],
-        "hindrances": unmet_views,
-    }
+        return [], []
+    fields = domain.condition_fields(conditions)
+    given = _require_days(item, fields, answers)
+    known: dict[str, tuple[Any, str | None]] = dict(known_answers(tx, item.code, account, given))
+    for name, day in given.items():
+        known[name] = (day, None)
+    days = {}
+    for name in fields:
+        if name in known and validation.is_day(known[name][0]):
+            days[name] = date.fromisoformat(known[name][0])
+    held = {}
+    is_held = {}
+    for certificate_type in domain.certificate_types_of(conditions):
+        held[certificate_type] = next(iterate_own_certificates(tx, certificate_type, account or {}), None)
+        is_held[certificate_type] = held[certificate_type] is not None
+    found = domain.unmet_conditions(conditions, days, is_held, filing_day(tx.now))
+    hindrances = [unmet_condition_view(tx, unmet, held.get(unmet.certificate_type or "")) for unmet in found]
+    unmet_fields = {hindrance["field"] for hindrance in hindrances}
+    questions = []
+    for name in fields:
+        if name not in days or name in unmet_fields or name in given:
+            value, source = known.get(name, (None, None))
+            questions.append(ConditionQuestion(field=name, value=value, source=source))
+    return questions, hindrances
 
 
 def _require_days(item: ServiceItem, names: Sequence[str], answers: Mapping[str, Any]) -> dict[str, str]:

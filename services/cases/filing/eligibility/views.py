@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from chassis.domain.responses.drafts import Hindrance
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.domain import Result
@@ -17,7 +18,7 @@ from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
 
 
-def unmet_conditions_in(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[dict[str, Any]]:
+def unmet_conditions_in(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[Hindrance]:
     """Return the conditions that are not met according to the dates in a form. Certificates do not count here, because
     they are checked before the form is opened."""
     conditions: Sequence[Mapping[str, Any]] = item.description.get("conditions", ())
@@ -32,13 +33,13 @@ def unmet_conditions_in(tx: Transaction, item: ServiceItem, answers: Mapping[str
     ]
 
 
-def unmet_condition_view(tx: Transaction, unmet: UnmetCondition, newest: Result | None) -> dict[str, Any]:
+def unmet_condition_view(tx: Transaction, unmet: UnmetCondition, newest: Result | None) -> Hindrance:
     """Return an unmet condition with a way to continue: the certificate that the person has, or the item that issues
     one."""
     issuer = tx.catalogue.issuer_of(unmet.certificate_type) if unmet.certificate_type else None
     return {
         "reason": unmet.reason,
-        "otherwise": unmet.otherwise,
+        "otherwise": dict(unmet.otherwise),
         "field": unmet.field,
         "starts": unmet.starts.isoformat() if unmet.starts else None,
         "item": {"code": issuer.code, "name": issuer.name} if issuer and issuer.is_online else None,

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
+from chassis.domain.responses.joint_cases import WholeJoint
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, joint_case_file
 from services.cases.core import handler_id_masking, protected_answers
@@ -25,7 +26,7 @@ from services.cases.rules.workflow.states import CITIZEN
 ACTIONS: Final = ("withdraw", "correct")
 
 
-def submit_joint_case(tx: Transaction, joint_filing: JointFiling, *, is_whole: bool = False) -> dict[str, Any]:
+def submit_joint_case(tx: Transaction, joint_filing: JointFiling, *, is_whole: bool = False) -> WholeJoint:
     """File a checked application for a joint item, and return the joint case with its progress.
 
     With `is_whole`, documents that are needed only for the acceptance are demanded, too.
@@ -34,7 +35,7 @@ def submit_joint_case(tx: Transaction, joint_filing: JointFiling, *, is_whole: b
     return joint_case_file.whole_view(tx.acting_as(joint_filing.by), joint)
 
 
-def find_filed(tx: Transaction, application: Application) -> dict[str, Any] | None:
+def find_filed(tx: Transaction, application: Application) -> WholeJoint | None:
     """Return the joint case that the same application filed before, or None.
 
     This also works if the application would be refused today because its item has changed.
@@ -43,13 +44,13 @@ def find_filed(tx: Transaction, application: Application) -> dict[str, Any] | No
     return confirm_filed(tx, found[0]) if found and is_repeat(tx, application, *found) else None
 
 
-def confirm_filed(tx: Transaction, joint: JointCase) -> dict[str, Any]:
+def confirm_filed(tx: Transaction, joint: JointCase) -> WholeJoint:
     """Return the response to a repeated filing of this joint case."""
     await_replication(tx, joint)
     return joint_case_file.whole_view(tx, joint)
 
 
-def act_on_joint_case(tx: Transaction, number: str, action: str, *, part: str | None, form: object) -> dict[str, Any]:
+def act_on_joint_case(tx: Transaction, number: str, action: str, *, part: str | None, form: object) -> WholeJoint:
     """Let the applicant `withdraw` all parts or one, or `correct` the form of a part that has not begun.
 
     Parts that are decided stay decided. Raise `ActionNotAllowed` if nothing is left to withdraw, or if the part to

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.domain.filing_options import FilingOptions
+from chassis.domain.responses.joint_cases import WholeJoint
 from chassis.runtime.rpc import rpc
 from onehall.contracts.errors import InvalidInput, ItemVersionOutdated
 from services.cases.casework import joint_case_file
@@ -23,7 +24,7 @@ class JointEntrypoints(CasesBase):
         *,
         options: FilingOptions | None = None,
         account: dict[str, Any] | None = None,
-    ) -> dict[str, Any]:
+    ) -> WholeJoint:
         """File a form as a joint case. `account` is the response of `identity.get_known_facts` for the applicant."""
         application = Application.of(item, form, idempotency_key, options or {}).without_own_choices()
         begun = self._open_item(item, application.item_version)
@@ -42,7 +43,7 @@ class JointEntrypoints(CasesBase):
     list_joint_cases = rpc_in_transaction(joint_case_file.list_joint_cases)
 
     @rpc
-    def get_joint_case(self, number: str) -> dict[str, Any]:
+    def get_joint_case(self, number: str) -> WholeJoint:
         with self.transaction() as tx:
             found = joint_case_file.get_joint_case(tx, number)
             return joint_case_file.with_documents(tx, found)
@@ -57,6 +58,6 @@ class JointEntrypoints(CasesBase):
         part: str | None = None,
         form: dict[str, Any] | None = None,
         account: dict[str, Any] | None = None,
-    ) -> dict[str, Any]:
+    ) -> WholeJoint:
         with self.transaction(account=account) as tx:
             return commands.act_on_joint_case(tx, number, action, part=part, form=form)

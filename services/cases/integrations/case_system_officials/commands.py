@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from chassis.domain.responses.cases import CaseView
+from chassis.domain.responses.documents import StoredAttachment
 from onehall.contracts import access
 from onehall.contracts.errors import SECOND_OFFICER, Fault, InvalidInput, NotPermitted
 from services.cases.casework import one_step_decision
@@ -129,7 +130,7 @@ def revoke_result_for_official(
 
 def hand_in_for_official(
     tx: Transaction, attachment_id: str, part: str, length: int, official: object, outcome: dict[str, Any] | None = None
-) -> dict[str, Any]:
+) -> StoredAttachment:
     """Save that the whole file of a department's document has arrived, and who has handed it in.
 
     The parameters are those of `attachments.commands.receive_part`.

@@ -114,7 +114,7 @@ def _describe_fields(item: ServiceItem, grant: Grant) -> list[Field]:
     amounts = list_amounts(item.description)
     for field in fields:
         if field["name"] in amounts and (amount := number_in(field["value"])) is not None:
-            field.update(value=str(amount), format="amount")
+            field.update({"value": str(amount), "format": "amount"})
     return fields
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
+from chassis.domain.responses.my_cases import CaseAtCounter, CounterEntry, ExternalAtCounter, TodoAtCounter
 from chassis.domain.responses.offers import OFFER
 from chassis.domain.responses.result_paper import READY, TO_POST, TO_SEND, UNDER_WAY
 from chassis.domain.responses.tasks import QUESTION, STEP
@@ -51,21 +52,11 @@ _ORDER: Final = (DELIVER, PRINT, TAKE, CORRECT, ANSWER, PHOTO, ACCEPT, OFFER, GO
 MAX_UNDER_WAY: Final = 20
 
 
-def get_counter(tx: Transaction) -> list[dict[str, Any]]:
-    """Return the person's cases and drafts with the next step for each: `{"next", "item", "item_name", "on", …}`.
+def get_counter(tx: Transaction) -> list[CounterEntry]:
+    """Return the person's cases and drafts with the next step for each.
 
-    Steps that can be finished at once come first. In each entry:
-
-    - `number` names a case, and `draft` a draft.
-    - `next` is a step that the clerk may do in their own name. The action itself checks that again.
-    - `papers` are the documents that the clerk needs for the step. Requested ones have staff's `reason` and `text`.
-    - `note` is what staff have written with their request.
-    - `can_print` says that a result may have to be printed before it is handed over.
-    - `paper_state` says why a paper cannot be handed over here.
-    - `step` names a step of the person that the clerk can confirm for them, in the version `sequence` of the case.
-    - `repeats` are other cases with the same answers, if the next step is to accept the case.
-
-    Raise `NotPermitted` for everybody but a clerk who acts for somebody at a counter.
+    Steps that can be finished at once come first. Raise `NotPermitted` for everybody but a clerk who acts for somebody
+    at a counter.
     """
     clerk = roles.clerk_at(tx.actor)
     found = store.read_at_counter(tx, whose_of(tx.actor), limits_of(tx, MAX_UNDER_WAY))
@@ -77,18 +68,21 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
     clerk_reach.remember_lookup(tx.session, here.actor, [*ready, *awaited, *under_way], tx.now)
     checklists = load_for_cases(here, [*awaited, *(case for case in under_way if _may_lack_documents(here, case))])
     unfiled = list_offers_and_drafts(tx, whose_of(tx.actor), found)
-    entries = [
+    entries: list[CounterEntry] = []
+    for case in (
         *_results(here, ready),
         *_awaited(here, awaited, checklists),
         *_under_way(here, under_way, checklists),
-        *({**todo, "next": todo["kind"]} for todo in unfiled if not todo.get("is_withdrawn")),
-        *({**describe_row(tx, row), "next": EXTERNAL} for row in found["external"][:MAX_UNDER_WAY]),
-    ]
-    entries = [{"named": named.get(each.get("number"))} | each for each in entries]
+    ):
+        case["named"] = named[case["number"]]
+        entries.append(case)
+    entries += [TodoAtCounter(**todo, next=todo["kind"]) for todo in unfiled if not todo.get("is_withdrawn")]
+    external = [describe_row(tx, row) for row in found["external"][:MAX_UNDER_WAY]]
+    entries += [ExternalAtCounter(**row, next=EXTERNAL, named=None) for row in external]
     return sorted(entries, key=lambda each: _ORDER.index(TAKE if "step" in each else each["next"]))
 
 
-def _results(tx: Transaction, cases: Sequence[Case]) -> Iterable[dict[str, Any]]:
+def _results(tx: Transaction, cases: Sequence[Case]) -> Iterable[CaseAtCounter]:
     for case in cases:
         item = tx.item(case.item, case.item_version)
         can_print = "download" in item.procedure.delivery
@@ -101,7 +95,7 @@ def _results(tx: Transaction, cases: Sequence[Case]) -> Iterable[dict[str, Any]]
             yield _entry(tx, case, PRINT)
 
 
-def _awaited(tx: Transaction, cases: Sequence[Case], checklists: Mapping[str, Checklist]) -> Iterable[dict[str, Any]]:
+def _awaited(tx: Transaction, cases: Sequence[Case], checklists: Mapping[str, Checklist]) -> Iterable[CaseAtCounter]:
     histories = case_store.load_histories(tx, [case.number for case in cases]) if cases else {}
     for case in cases:
         item = tx.item(case.item, case.item_version)
@@ -115,18 +109,22 @@ def _awaited(tx: Transaction, cases: Sequence[Case], checklists: Mapping[str, Ch
                 yield entry | {"on": task["due_on"]}
 
 
-def _step_entry(tx: Transaction, case: Case, item: ServiceItem) -> dict[str, Any]:
-    step = {"step": item.awaited_name(case.step, case.status), "sequence": case.sequence}
-    if item.procedure.step(case.step, case.status).in_person:
-        step["is_visit"] = True
-    elif item.procedure.step(case.step, case.status).takes_files:
-        step["step_with_files"] = case.step
-    return _entry(tx, case, WAIT) | step | {"due": due_view(case)}
+def _step_entry(tx: Transaction, case: Case, item: ServiceItem) -> CaseAtCounter:
+    entry = _entry(tx, case, WAIT)
+    entry["step"] = item.awaited_name(case.step, case.status)
+    entry["sequence"] = case.sequence
+    entry["due"] = due_view(case)
+    step = item.procedure.step(case.step, case.status)
+    if step.in_person:
+        entry["is_visit"] = True
+    elif step.takes_files:
+        entry["step_with_files"] = case.step
+    return entry
 
 
 def _request_entry(
     tx: Transaction, case: Case, item: ServiceItem, history: Sequence[Any], checklist: Checklist
-) -> dict[str, Any]:
+) -> CaseAtCounter:
     rows = [row for row in history if row.event in REQUESTS]
     if not rows:
         return _entry(tx, case, CORRECT)
@@ -137,7 +135,8 @@ def _request_entry(
     for paper in entry["papers"]:
         paper["reason"] = reasons.get(paper["code"])
         paper["text"] = texts[paper["code"]]
-    return entry | {"note": rows[-1].note}
+    entry["note"] = rows[-1].note
+    return entry
 
 
 def _can_tick(item: ServiceItem, request: Request, checklist: Checklist) -> bool:
@@ -156,7 +155,7 @@ def _may_lack_documents(tx: Transaction, case: Case) -> bool:
     return case.status == states.SUBMITTED or bool(printed_in(tx.item(case.item, case.item_version).description))
 
 
-def _under_way(tx: Transaction, cases: Sequence[Case], checklists: Mapping[str, Checklist]) -> Iterable[dict[str, Any]]:
+def _under_way(tx: Transaction, cases: Sequence[Case], checklists: Mapping[str, Checklist]) -> Iterable[CaseAtCounter]:
     items = {case.number: tx.item(case.item, case.item_version) for case in cases}
     photos = {number: printed_in(item.description) for number, item in items.items()}
     lacking = {number: checklist.lacking for number, checklist in checklists.items()}
@@ -173,8 +172,8 @@ def _under_way(tx: Transaction, cases: Sequence[Case], checklists: Mapping[str, 
             continue
         next_step = ACCEPT if case in to_accept else WAIT
         documents = lacking.get(case.number, []) if next_step == ACCEPT else []
-        more = {"due": due, "repeats": repeated.get(case.number, [])}
-        yield _entry(tx, case, next_step, items[case.number], documents) | more
+        entry = _entry(tx, case, next_step, items[case.number], documents)
+        yield {**entry, "due": due, "repeats": repeated.get(case.number, [])}
 
 
 def _may(tx: Transaction, case: Case, item: ServiceItem, action: str) -> bool:
@@ -183,13 +182,14 @@ def _may(tx: Transaction, case: Case, item: ServiceItem, action: str) -> bool:
 
 def _entry(
     tx: Transaction, case: Case, next_step: str, item: ServiceItem | None = None, documents: Iterable[str] = ()
-) -> dict[str, Any]:
+) -> CaseAtCounter:
     names = {each["code"]: each["name"] for each in item.description.get("documents", ())} if item else {}
     return {
         "next": next_step,
         "number": case.number,
         "item": case.item,
         "item_name": tx.catalogue.name_of(case.item),
+        "named": None,
         "status": case.status,
         "on": None,
         "papers": [

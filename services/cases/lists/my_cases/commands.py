@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.responses.items import NamedItem
 from onehall.contracts.errors import NotPermitted
 from services.cases.core.transaction import Transaction
 from services.cases.lists.my_cases import store
@@ -20,7 +19,7 @@ def set_offer(tx: Transaction, item: str, is_wanted: bool) -> None:
         store.decline(tx.session, subject, known, tx.now)
 
 
-def list_declined_offers(tx: Transaction) -> list[dict[str, Any]]:
+def list_declined_offers(tx: Transaction) -> list[NamedItem]:
     """List the items that the person does not want to be offered."""
     codes = store.list_declined(tx.session, _themselves(tx))
     return [{"item": code, "item_name": tx.catalogue.name_of(code)} for code in codes]

@@ -6,7 +6,7 @@ This module uses no clock and no database.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any, Final
@@ -34,12 +34,12 @@ BY_RESULT: Final = "result"
 """`BY_AGE` and `BY_RESULT` are the reasons for offering an item: the person's age, or an earlier approval."""
 
 
-def in_order(waiting: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Sort things that wait for a person by their kind, and then by the last day.
+def order_of(kind: str, last_day: str | None) -> tuple[int, bool, str]:
+    """Return the key that sorts things that wait for a person by their kind, and then by the last day.
 
     Those without a last day come after the others of their kind.
     """
-    return sorted(waiting, key=lambda each: (_RANK[each["kind"]], each["on"] is None, each["on"] or ""))
+    return _RANK[kind], last_day is None, last_day or ""
 
 
 @dataclass(frozen=True, slots=True)

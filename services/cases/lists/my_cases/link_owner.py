@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final
+from typing import Final
 
 from sqlalchemy import text
 
+from chassis.domain.responses.my_cases import MandateTarget
 from onehall.contracts.actors import Mandate
 from onehall.contracts.authorization import Principal, Target, is_in_scope, is_represented_by
 from onehall.contracts.errors import NotPermitted
@@ -63,12 +64,17 @@ def get_link_mandate(tx: Transaction, kind: str, key: str, mandates: Mapping[str
     return None
 
 
-def get_mandate_targets(tx: Transaction, numbers: list[str]) -> dict[str, dict[str, Any]]:
+def get_mandate_targets(tx: Transaction, numbers: list[str]) -> dict[str, MandateTarget]:
     """Return the `Target` of each case, joint case and external case, for the client that notifies agents."""
     if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
         raise NotPermitted("get_mandate_targets")
     rows = tx.session.execute(text(_TARGETS), {"numbers": [number for number in numbers if is_case_number(number)]})
-    return {row.number: dict(row._mapping) for row in rows}
+    targets = {}
+    for applicant, item, number, joint, joint_item in rows:
+        targets[number] = MandateTarget(
+            applicant=applicant, item=item, number=number, joint=joint, joint_item=joint_item
+        )
+    return targets
 
 
 def _load_targets(tx: Transaction, kind: str, key: str, accounts: list[str]) -> list[Target]:

@@ -7,8 +7,9 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from chassis.domain.responses.cases import CaseRow, CasesByState, FirstCases, Overview
-from chassis.domain.responses.tasks import MemberScope
+from chassis.domain.responses.cases import CaseRow, FirstCases, ValidResult
+from chassis.domain.responses.my_cases import CasesByState, Overview, Recommendation
+from chassis.domain.responses.tasks import MemberScope, Todo
 from chassis.domain.working_days import day_of
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
@@ -60,7 +61,7 @@ def get_overview(
     companies: Sequence[MemberScope] = (),
     relatives: Sequence[Principal] = (),
 ) -> Overview:
-    """Return `{"waiting", "under_way", "offers"}` for the home page.
+    """Return what the home page shows of the person's cases.
 
     `age` is the person's age in years, if `identity` knows it. Offers lead to the items of their `district`. With their
     `companies`, the response has what waits for these, too, and likewise for the `relatives` for whom they act. It has
@@ -99,10 +100,9 @@ def list_by_state(
     *,
     with_certificates: bool = False,
 ) -> CasesByState:
-    """Return `{"waiting", "under_way", "done"}` for "my cases", and what waits for `companies` and `relatives`.
+    """Return what "my cases" shows, and what waits for `companies` and `relatives`.
 
-    A finished case has its `result`: `{"form", "valid_until"}`, or None without a valid result. Results that are
-    ready come in pages from 1 on. `ready_page` 0 is the short view (`MAX_AT_FIRST`).
+    Results that are ready come in pages from 1 on. `ready_page` 0 is the short view (`MAX_AT_FIRST`).
     """
     whose = whose_of(tx.actor)
     max_ready = MAX_WAITING if ready_page else MAX_AT_FIRST
@@ -114,12 +114,11 @@ def list_by_state(
         skipped_collections=list(NOTHING_TO_COLLECT),
     )
     found = store.read_by_state(tx, whose, limits, MAX_DONE + 1, MAX_EXTERNAL + 1)
-    results = {
-        row["number"]: {"form": row["result_form"], "valid_until": row["valid_until"]} if row["result_form"] else None
-        for row in found["done"]
-    }
     done = _page(tx, found["done"], MAX_DONE, records=())
-    done["items"] = [each | {"result": results[each["number"]]} for each in done["items"]]
+    for case, row in zip(done["items"], found["done"], strict=False):
+        case["result"] = None
+        if row["result_form"]:
+            case["result"] = ValidResult(form=row["result_form"], valid_until=row["valid_until"])
     _add_joint_endings(tx, done["items"])
     by_state: CasesByState = {
         "waiting": _waiting(tx, whose, {**found, "ready": found["ready"][:max_ready]}),
@@ -141,10 +140,8 @@ def list_by_state(
 
 def _add_joint_endings(tx: Transaction, rows: Sequence[CaseRow]) -> None:
     joints = {joint["number"]: joint for row in rows if (joint := row["joint_case"])}
-    if not joints:
-        return
-    for number, ending in joint_case_file.describe_endings(tx, joints).items():
-        joints[number].update(ending)
+    if joints:
+        joint_case_file.add_endings(tx, joints)
 
 
 def limits_of(tx: Transaction, under_way: int) -> Limits:
@@ -198,19 +195,16 @@ def _page(tx: Transaction, rows: Sequence[Row], limit: int, records: Sequence[Ro
     return {"items": items, "has_more": len(rows) > limit}
 
 
-def _waiting(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
-    """Return everything that waits for the person.
-
-    `on` in each entry is the last day, or for a result the day on which it was issued.
-    """
+def _waiting(tx: Transaction, whose: Scope, found: Row) -> list[Todo]:
+    """Return everything that waits for the person."""
     waiting = [*todos.describe_tasks(tx, found["awaited"]), *_unseen(tx, found), *_ready(tx, found)]
     waiting += list_offers_and_drafts(tx, whose, found)
     if whose.mandate is None:
         waiting += _ending(tx, found)
-    return domain.in_order(waiting)
+    return todos.in_order(waiting)
 
 
-def list_offers_and_drafts(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
+def list_offers_and_drafts(tx: Transaction, whose: Scope, found: Row) -> list[Todo]:
     """An offer leads to the newest draft of its service, so that draft is not listed again."""
     offers = todos.describe_offers(tx, found["listed"], [whose])
     offered = {offer["item"] for offer in offers}
@@ -222,42 +216,52 @@ def list_offers_and_drafts(tx: Transaction, whose: Scope, found: Row) -> list[di
     return [*offers, *drafts]
 
 
-def _ready(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+def _ready(tx: Transaction, found: Row) -> Iterable[Todo]:
     for row in found["ready"]:
         if row["collection"] in NOTHING_TO_COLLECT:
             continue
         delivery_methods = list_ways(row["collection"], tx.item(row["item"], row["item_version"]).procedure.delivery)
         # a result that is sent by post does not have to be collected
         if set(delivery_methods) - {"post"}:
-            extra = {"number": row["number"], "named": row["named"], "ways": list(delivery_methods)}
-            yield _entry(domain.FETCH, tx.catalogue, row["item"], row["issued_on"], **extra)
+            todo = _todo(tx, domain.FETCH, row["item"], row["named"], row["issued_on"])
+            yield {**todo, "number": row["number"], "ways": list(delivery_methods)}
 
 
-def _unseen(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+def _unseen(tx: Transaction, found: Row) -> Iterable[Todo]:
     for row in found["unseen"]:
-        extra = {"number": row["number"], "named": row["named"], "joint": row["joint"]}
-        yield _entry(domain.EVIDENCE, tx.catalogue, row["item"], None, **extra)
+        todo = _todo(tx, domain.EVIDENCE, row["item"], row["named"], None)
+        yield {**todo, "number": row["number"]}
 
 
-def _ending(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+def _ending(tx: Transaction, found: Row) -> Iterable[Todo]:
     for row in found["ending"]:
-        if _can_be_filed(tx.catalogue, _find_renewal(tx, row)) and _may_renew(tx, row):
-            yield _certificate(tx, row) | renewal_views.describe_deadline(tx, _read_term(row)) | {"kind": domain.RENEW}
+        renewal = _find_renewal(tx, row)
+        if _can_be_filed(tx.catalogue, renewal) and _may_renew(tx, row):
+            yield {
+                **_todo(tx, domain.RENEW, renewal, row["named"], row["valid_until"]),
+                **renewal_views.describe_deadline(tx, _read_term(row)),
+                "name": tx.item(row["item"], row["item_version"]).description.get("result", {}).get("name"),
+                "number": row["number"],
+                "certificate": f"{row['number']}-{row['serial']}",
+            }
 
 
-def begun(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+def begun(tx: Transaction, found: Row) -> Iterable[Todo]:
     for row in found["begun"]:
         if may_file(tx.actor, row["item"]):
-            on = day_of(datetime.fromisoformat(row["expires_at"])).isoformat()
-            changed = time_view(datetime.fromisoformat(row["updated_at"]))
-            began = {"draft": row["id"], "channel": row["channel"], "updated_at": changed, "filed_as": row["filed_as"]}
-            began["named"] = named_in(tx, row["id"], row["item"], bytes.fromhex(row["content"]))
+            last_day = day_of(datetime.fromisoformat(row["expires_at"])).isoformat()
+            named = named_in(tx, row["id"], row["item"], bytes.fromhex(row["content"]))
+            todo = _todo(tx, domain.DRAFT, row["item"], named, last_day)
+            todo["draft"] = row["id"]
+            todo["channel"] = row["channel"]
+            todo["updated_at"] = time_view(datetime.fromisoformat(row["updated_at"]))
+            todo["filed_as"] = row["filed_as"]
             if tx.catalogue.is_closed(row["item"]):
-                began["is_withdrawn"] = True
-            yield _entry(domain.DRAFT, tx.catalogue, row["item"], on, **began)
+                todo["is_withdrawn"] = True
+            yield todo
 
 
-def _offers(tx: Transaction, age: int | None, found: Row, district: str) -> list[dict[str, Any]]:
+def _offers(tx: Transaction, age: int | None, found: Row, district: str) -> list[Recommendation]:
     """Return the items that may be useful for the person, each with the reason. Offers that they have switched off
     are left out, and so are services that the page already shows, such as one whose result is ready."""
     shown = [row for part in ("ready", "awaited", "under_way", "begun") for row in found[part]]
@@ -269,16 +273,21 @@ def _offers(tx: Transaction, age: int | None, found: Row, district: str) -> list
     return [offer for offer in offers if offer["item"] not in declined][:MAX_OFFERS]
 
 
-def _fitting(tx: Transaction, age: int | None, found: Row, district: str) -> Iterable[dict[str, Any]]:
+def _fitting(tx: Transaction, age: int | None, found: Row, district: str) -> Iterable[Recommendation]:
     """Yield items that are offered to people of this age, or to people with an approval of certain other items."""
     # the latest application for a service counts in all of its districts
     by_time = sorted(store.taken_of(found).items(), key=lambda each: each[1].filed_at)
     taken = {sibling: last for code, last in by_time for sibling in district_selection.codes_of(tx.catalogue, code)}
     for item in district_selection.one_of_each(tx.catalogue, tx.catalogue.offered, district):
         reason = domain.reason_to_offer(item.code, item.description["offered"], age, taken, day_of(tx.now))
-        if reason is not None:
-            after = {"after_name": tx.catalogue.name_of(reason["after"])} if "after" in reason else {}
-            yield {"item": item.code, "item_name": item.name} | reason | after
+        if reason is None:
+            continue
+        offer = Recommendation(item=item.code, item_name=item.name, why=reason["why"])
+        if reason["why"] == domain.BY_AGE:
+            offer["age"] = reason["age"]
+        else:
+            offer["after_name"] = tx.catalogue.name_of(reason["after"])
+        yield offer
 
 
 def _triggers(description: Mapping[str, Any]) -> Sequence[str]:
@@ -304,17 +313,5 @@ def _can_be_filed(catalogue: Catalogue, item: str) -> bool:
     return item in catalogue and catalogue.get(item).is_online
 
 
-def _certificate(tx: Transaction, row: Row) -> dict[str, Any]:
-    name = tx.item(row["item"], row["item_version"]).description.get("result", {}).get("name")
-    item = _find_renewal(tx, row)
-    view = {"item": item, "item_name": tx.catalogue.name_of(item), "on": row["valid_until"]}
-    return view | {
-        "name": name,
-        "named": row["named"],
-        "number": row["number"],
-        "certificate": f"{row['number']}-{row['serial']}",
-    }
-
-
-def _entry(kind: str, catalogue: Catalogue, item: str, on: str | None, **more: Any) -> dict[str, Any]:
-    return {"kind": kind, "item": item, "item_name": catalogue.name_of(item), "on": on} | more
+def _todo(tx: Transaction, kind: str, item: str, named: str | None, on: str | None) -> Todo:
+    return Todo(kind=kind, item=item, item_name=tx.catalogue.name_of(item), named=named, on=on)

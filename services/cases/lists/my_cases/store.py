@@ -101,7 +101,7 @@ _ENDING: Final = f"""
     ORDER BY valid_until, number LIMIT :max_waiting
 """  # noqa: S608
 _UNSEEN: Final = f"""
-    SELECT c.number, c.item, c.joint, {name_source("c")} AS named
+    SELECT c.number, c.item, {name_source("c")} AS named
     FROM evidence e JOIN cases c ON c.number = e.number
     WHERE e.applicant = :applicant AND e.status = 'provided' AND c.{_IS_OPEN} AND {in_scope("c")}
     GROUP BY c.number ORDER BY c.number LIMIT :max_waiting

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Iterable, Sequence
 
 from chassis.domain.responses.offers import OFFER
-from chassis.domain.responses.tasks import CORRECT, STEP, SUPPLY, CompanyTasks, MemberScope
+from chassis.domain.responses.tasks import CORRECT, STEP, SUPPLY, CompanyTasks, MemberScope, Todo
 from chassis.domain.working_days import day_of
 from onehall.contracts.actors import OWN_CLIENTS, Mandate, is_company
 from onehall.contracts.authorization import Principal, Target, is_in_scope
@@ -24,7 +23,11 @@ from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.tasks import list_tasks
 
 
-def describe_tasks(tx: Transaction, rows: Sequence[Row]) -> list[dict[str, Any]]:
+def in_order(todos: Iterable[Todo]) -> list[Todo]:
+    return sorted(todos, key=lambda todo: domain.order_of(todo["kind"], todo["on"]))
+
+
+def describe_tasks(tx: Transaction, rows: Sequence[Row]) -> list[Todo]:
     """Return a to-do for each task of these cases, with what is `missing` or the name of the `step`."""
     requests = progress.list_requests(tx.session, [row["number"] for row in rows if row["answer_by"]])
     todos = []
@@ -43,7 +46,7 @@ def describe_tasks(tx: Transaction, rows: Sequence[Row]) -> list[dict[str, Any]]
     return todos
 
 
-def describe_offers(tx: Transaction, rows: Sequence[Row], scopes: Sequence[Scope]) -> list[dict[str, Any]]:
+def describe_offers(tx: Transaction, rows: Sequence[Row], scopes: Sequence[Scope]) -> list[Todo]:
     """Return a to-do for each service that a department's list offers to one of these applicants."""
     if not can_see(tx.actor):
         return []
@@ -73,11 +76,11 @@ def load_company_tasks(tx: Transaction, companies: Sequence[MemberScope], limit:
     offers = describe_offers(tx, found["listed"], scopes)
     counts = Counter({row["applicant"]: row["cases"] for row in found["counts"]})
     counts.update(offer["applicant"] for offer in offers)
-    todos += domain.in_order(offers)[: limit - len(found["awaited"])]
-    return {"waiting": domain.in_order(todos), "counts": dict(counts)}
+    todos += in_order(offers)[: limit - len(found["awaited"])]
+    return {"waiting": in_order(todos), "counts": dict(counts)}
 
 
-def list_family_tasks(tx: Transaction, relatives: Sequence[Principal], limit: int) -> list[dict[str, Any]]:
+def list_family_tasks(tx: Transaction, relatives: Sequence[Principal], limit: int) -> list[Todo]:
     """Return what offices wait for in the cases that the person's mandates cover. The gateway has `relatives` from
     `identity`. Offers are personal, and are left out."""
     if tx.actor.client not in OWN_CLIENTS or roles.is_api_client(tx.actor):
@@ -91,7 +94,7 @@ def list_family_tasks(tx: Transaction, relatives: Sequence[Principal], limit: in
     awaited = store.read_company_tasks(tx.session, scopes, limit, day_of(tx.now))["awaited"]
     todos = describe_tasks(tx, awaited)
     todos += [_describe(tx, row, domain.EVIDENCE, None) for row in awaited if row["has_unseen"]]
-    return domain.in_order(todos)
+    return in_order(todos)
 
 
 def get_task_counts(tx: Transaction, companies: Sequence[MemberScope]) -> dict[str, int]:
@@ -105,7 +108,7 @@ def _to_scope(member: MemberScope) -> Scope:
     return Scope(member["company"], Mandate(items=tuple(member["items"])))
 
 
-def _describe(tx: Transaction, row: Row, kind: str, due_on: str | None) -> dict[str, Any]:
+def _describe(tx: Transaction, row: Row, kind: str, due_on: str | None) -> Todo:
     return {
         "kind": kind,
         "number": row["number"],

@@ -12,7 +12,7 @@ from cli.upgrade.deadlines import recount_from_history
 from onehall.contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
 from services.cases.casework import case_actions, one_step_decision
-from services.cases.casework.progress import queries as progress
+from services.cases.casework.progress import standing as case_standing
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.handling import applicant_step_reminders
 from services.cases.filing import application_checks, submission
@@ -82,7 +82,7 @@ def test_the_applicant_is_notified_and_reminded_once(office):
     office.act("claim")
     assert [office.run_notice(), office.run_notice()] == [NOW + timedelta(days=7), None]
     assert len(office.event_data("reminder.step-due%")) == 2
-    assert office.do(progress.list_standing, [office.number], actor=SENDER)[office.number]["step"] == NAME
+    assert office.do(case_standing.list_standing, [office.number], actor=SENDER)[office.number]["step"] == NAME
 
 
 def test_a_confirmation_counts_once_and_ends_the_notices(office):

@@ -15,6 +15,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted, TooManyAttempts
 from services.cases.casework.progress import commands as progress_commands
 from services.cases.casework.progress import queries, rateable_encounters, tool_calls
+from services.cases.casework.progress import standing as case_standing
 from services.cases.casework.progress.codes import (
     LINK_DAYS,
     PROGRESS_ASSISTANT,
@@ -148,7 +149,9 @@ def test_a_link_can_be_made_after_any_number_of_code_renewals():
 def link_of(progress, status="accepted"):
     with progress.database.transaction() as session:
         tx = transaction(session, progress.citizen, progress.now)
-        return queries.with_codes(tx, KEYS, {progress.number: {"status": status}})[progress.number]["progress_link"]
+        return case_standing.with_codes(tx, KEYS, {progress.number: {"status": status}})[progress.number][
+            "progress_link"
+        ]
 
 
 def follow(progress, link):
@@ -300,7 +303,7 @@ def test_a_mail_gets_the_code_of_a_closed_case_only(cases_database):
     def code(status):
         with cases_database.transaction() as session:
             tx = transaction(session, progress.citizen)
-            return queries.with_codes(tx, KEYS, {progress.number: {"status": status}})[progress.number]
+            return case_standing.with_codes(tx, KEYS, {progress.number: {"status": status}})[progress.number]
 
     assert code("accepted").keys() == {"status", "progress_link"}
     assert code("closed")["progress_code"] == progress.code()

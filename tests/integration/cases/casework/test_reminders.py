@@ -13,7 +13,7 @@ from onehall.contracts.events import WardCasesHeld
 from services.cases.casework import case_file
 from services.cases.casework.applicant_contact import commands as contact_commands
 from services.cases.casework.applicant_questions.commands import answer_question, ask_applicant
-from services.cases.casework.progress import queries
+from services.cases.casework.progress import standing as case_standing
 from services.cases.casework.reminders import commands as reminders
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import deadline_timers, ward_holds
@@ -86,7 +86,7 @@ class Hall(Driver):
 
     def statuses(self, *numbers, actor=NOTIFY):
         with opened(self.database, actor=actor) as tx:
-            return queries.list_standing(tx, list(numbers))
+            return case_standing.list_standing(tx, list(numbers))
 
 
 @pytest.fixture
@@ -223,7 +223,7 @@ def test_only_the_notify_client_may_list_case_statuses_and_in_limited_batches(ha
         with pytest.raises(NotPermitted):
             hall.statuses(number, actor=actor)
     with pytest.raises(InvalidInput):
-        hall.statuses(*[number] * (queries.MAX_CASES + 1))
+        hall.statuses(*[number] * (case_standing.MAX_CASES + 1))
 
 
 # Requests that reach nobody

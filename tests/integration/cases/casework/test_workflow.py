@@ -24,7 +24,7 @@ from onehall.contracts.errors import (
 )
 from services.cases.casework import case_file
 from services.cases.casework.action_options import load_options
-from services.cases.casework.progress import queries as progress
+from services.cases.casework.progress import standing as case_standing
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers, deadline_timers, notes
@@ -366,7 +366,7 @@ def test_the_status_of_an_overdue_case_has_the_days_late_and_the_assignee(work, 
         assignable_officers.save_name(transaction(session, OFFICER), "Li Na")
         notify = Actor("notify", "notify", scopes=("contacts",))
         tx = transaction(session, notify, start_of(date(2026, 3, 11)), calendars=WEEKDAYS_EVERYWHERE)
-        statuses = progress.list_standing(tx, [named, unnamed, free, early])
+        statuses = case_standing.list_standing(tx, [named, unnamed, free, early])
     found = [(each.get("late_days"), each.get("officer", "-")) for each in map(statuses.get, (named, unnamed, free))]
     # cases of elderly cards have to be accepted within three working days
     late = count_days(WEEKDAYS, date.fromisoformat(statuses[named]["due_on"]), date(2026, 3, 11))

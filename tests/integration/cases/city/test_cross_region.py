@@ -161,7 +161,7 @@ def test_a_case_of_the_own_region_has_no_trail(counter):
 def test_a_transfer_moves_the_case_and_keeps_its_deadline(counter):
     counter.file_at("civic-centre")
     before = counter.read_case(counter.citizen)["case"]
-    offered = counter.read_case(OFFICER)["choices"]["transfer"]
+    offered = counter.read_case(OFFICER)["other_offices"]
     assert {"market-regulation", "civil-affairs"} == {each["department"] for each in offered}
     case = counter.act("transfer", OFFICER, note="lives in Qianfeng", to="civil-affairs", region="511603")
     assert (case["region"], case["due"] | {"answer_on": case["due"]["on"]}) == ("511603", before["due"])

@@ -7,17 +7,17 @@ from unittest import mock
 import pytest
 
 from onehall.contracts.actors import Actor, Mandate
-from services.cases.casework.progress.queries import list_standing
+from services.cases.casework.progress.standing import list_standing
 from services.cases.core.beneficiary_name import list_masked_names, list_named, mask_name
 from services.cases.core.forms import loader as form_loader
 from services.cases.core.store import load_cases
 from services.cases.documents.results.queries import list_certificates
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts.queries import list_drafts
-from services.cases.filing.drafts.start_page import get_start
 from services.cases.lists.my_cases import queries as overview
 from services.cases.lists.queries import list_cases
 from tests.support.cases.driver import OFFICER, Driver
+from tests.support.cases.start_page import get_start
 from tests.support.cases.transactions import SHIPPED
 
 BIRTH = "birth-registration"

@@ -20,7 +20,7 @@ from cli.upgrade.encrypt_texts import EncryptTexts
 from cli.upgrade.encrypting_conversion import ReadBackFailed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed
-from services.cases.casework.progress.queries import list_standing
+from services.cases.casework.progress.standing import list_standing
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.store import load_history
 from services.cases.core.texts import entries, note_index

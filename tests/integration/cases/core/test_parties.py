@@ -12,7 +12,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.events import CompanyChanged
 from services.cases.casework import case_file
-from services.cases.casework.progress.queries import list_standing
+from services.cases.casework.progress.standing import list_standing
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.core.beneficiary_name import list_masked_names

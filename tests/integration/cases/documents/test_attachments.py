@@ -254,7 +254,7 @@ def test_of_two_parts_at_the_same_offset_only_one_is_stored(hall):
     assert moved.value.args == (10,)
     with pytest.raises(InvalidInput):
         hall.call("receive_part", file, 10, part_name(10), len(PDF))
-    assert hall.call("get_upload", file)["parts"] == [[one, 10]]
+    assert hall.call("get_upload", file)["parts"] == [(one, 10)]
 
 
 def test_parts_per_upload_and_concurrent_uploads_are_limited(hall, monkeypatch):

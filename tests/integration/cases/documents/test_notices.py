@@ -12,7 +12,7 @@ from gateway.i18n import CATALOGUES
 from gateway.printing.certificates.template_context import template_data
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound
-from services.cases.casework.progress.queries import list_standing
+from services.cases.casework.progress.standing import list_standing
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.diagnostics import missing_reviewers
 from services.notify.domain import Form

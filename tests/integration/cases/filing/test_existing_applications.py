@@ -11,11 +11,11 @@ from onehall.contracts.actors import Actor, Mandate
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import queries as draft_queries
-from services.cases.filing.drafts.start_page import get_start
 from services.cases.filing.joint import application_checks
 from services.cases.filing.joint import commands as joint_commands
 from services.cases.lists.my_cases import queries as overview
 from tests.support.cases.driver import Driver
+from tests.support.cases.start_page import get_start
 from tests.support.cases.transactions import SHIPPED
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)

@@ -14,7 +14,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import CorrectionAlreadyRequested, InvalidInput, NotFound
 from services.cases import personal_data_export
 from services.cases.casework import case_actions, case_file
-from services.cases.casework.progress.queries import list_standing
+from services.cases.casework.progress.standing import list_standing
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store
 from services.cases.documents.attachments.begin_upload import begin_attachment

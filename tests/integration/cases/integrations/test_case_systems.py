@@ -11,7 +11,7 @@ from chassis.db import job_scheduler
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, case_file
-from services.cases.casework.progress import queries as progress
+from services.cases.casework.progress import standing as case_standing
 from services.cases.catalogue import cache, store
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.yaml_loader import shipped
@@ -121,9 +121,7 @@ def test_a_system_can_be_chosen_in_a_department_with_hundreds_of_officers(office
     for actor in (OFFICER, SUPERVISOR):
         with office.transaction(actor) as tx:
             assert office.system.subject in {each["subject"] for each in colleagues(tx)}
-        assert office.system.subject in {
-            each["subject"] for each in office.read_case(number, actor)["choices"]["assign"]
-        }
+        assert office.system.subject in {each["subject"] for each in office.read_case(number, actor)["assignable"]}
     with office.database.transaction() as session:
         session.execute(text("DELETE FROM case_staff WHERE subject LIKE 'crowd-%'"))
 
@@ -346,7 +344,7 @@ def test_a_case_of_a_system_counts_as_unassigned_for_warnings(office):
     office.act(number, "assign", OFFICER, details={"to": office.system.subject})
     sender = Actor("notify", "notify", scopes=("contacts",))
     with office.transaction(sender) as tx:
-        assert progress.list_standing(tx, [number])[number]["assignee"] is None
+        assert case_standing.list_standing(tx, [number])[number]["assignee"] is None
 
 
 @pytest.mark.attack("officers get around their office's signing rule")

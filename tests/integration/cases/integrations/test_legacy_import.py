@@ -22,7 +22,7 @@ from onehall.contracts.errors import InvalidInput
 from services.cases.casework import case_file
 from services.cases.casework.applicant_contact import commands as contact_commands
 from services.cases.casework.applicant_contact.queries import list_postal_addresses
-from services.cases.casework.progress.queries import list_standing
+from services.cases.casework.progress.standing import list_standing
 from services.cases.core import store as cases
 from services.cases.core.external_references.store import find_cases
 from services.cases.core.handling import assignable_officers, deadline_timers

@@ -7,8 +7,9 @@ from tests.support.gateway.staff_case import staff
 
 
 def with_choices(reason: str = "hearing", colleague: str = "Erin") -> dict[str, Any]:
-    choices = {"suspend": [reason], "assign": [{"subject": "erin", "name": colleague}]}
-    return {"actions": ["suspend", "assign", "accept_provisionally"], "choices": choices}
+    choices = {"suspend": [reason]}
+    assignable = [{"subject": "erin", "name": colleague}]
+    return {"actions": ["suspend", "assign", "accept_provisionally"], "choices": choices, "assignable": assignable}
 
 
 def test_the_form_of_an_action_has_the_choices_of_its_own_case() -> None:

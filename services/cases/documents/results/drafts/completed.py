@@ -10,8 +10,9 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
-from typing import Any, Final
+from typing import Final
 
+from chassis.domain.responses.printed_results import PrintedContent
 from chassis.domain.responses.proposals import ProposedFile
 from services.cases.catalogue.result_fields import NUMBER, label_of
 from services.cases.core.grounds.domain import Grounds
@@ -26,7 +27,6 @@ from services.cases.documents.results.composition import Draft, compose, find_gr
 from services.cases.rules.workflow.case import Change
 from services.cases.rules.workflow.event_details import iso
 
-_GIVEN_AT_ISSUE: Final = ("result", "code", "issued_on", "valid_from", "valid_until", "is_not_yet_valid")
 _SOME_DAYS: Final = timedelta(days=4)
 """Months that count from 28 and 31 January end on the same day."""
 
@@ -61,7 +61,7 @@ def _hash_files(files: Sequence[Attachment]) -> str:
     return _hash(sorted((file.id, file.document) for file in files if file.status in HANDED_IN and not file.is_unsent))
 
 
-def _print(tx: Transaction, change: Change, draft: Draft) -> dict[str, Any]:
+def _print(tx: Transaction, change: Change, draft: Draft) -> PrintedContent:
     item, result = draft.basis.item, draft.result
     content = replace(
         draft.content,
@@ -69,8 +69,7 @@ def _print(tx: Transaction, change: Change, draft: Draft) -> dict[str, Any]:
         remedy=change.details.get("remedy"),
         grounds=find_grounds(tx, draft, Grounds()),
     )
-    printed = views.printed_view(result, content, item, issuer_in(tx, result, item))
-    return {name: value for name, value in printed.items() if name not in _GIVEN_AT_ISSUE}
+    return views.describe_printed_content(result, content, item, issuer_in(tx, result, item))
 
 
 def _find_term(tx: Transaction, draft: Draft) -> Term:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.domain.responses.results import StatedField
 from onehall.contracts.doubts.words import is_placeholder
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.questions import held_licence, kind_of
@@ -174,7 +175,7 @@ def require_removable(tx: Transaction, draft: Draft, emptied: tuple[str, ...]) -
     return {rows[name]: None for name in names if name in rows}
 
 
-def list_unstated(draft: Draft) -> list[dict[str, Any]]:
+def list_unstated(draft: Draft) -> list[StatedField]:
     """Return the answers of a change that its result does not state, except those about the applicant."""
     basis = draft.basis
     if not basis.is_change:

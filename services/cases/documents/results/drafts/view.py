@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, replace
-from typing import Any, cast
+from dataclasses import replace
+from typing import Any
 
 from chassis.domain.responses import result_drafts as responses
+from chassis.domain.responses.results import StatedField
 from services.cases.catalogue.result_fields import NUMBER, VALID_UNTIL, label_of
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.holdings.queries import has_unnamed_grants
@@ -69,12 +70,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
         has_unnamed_grants=basis.may_pay
         and asks["concerned"] in ("required", "named")
         and has_unnamed_grants(tx, item.code),
-        proposed=responses.ProposedEntries(
-            granted_line=edits.granted_line,
-            payment=cast("responses.DraftPayment", asdict(edits.payment)) if edits.payment else None,
-            concerned=cast("responses.DraftPerson", asdict(edits.concerned)) if edits.concerned else None,
-            valid_until=edits.valid_until.isoformat() if edits.valid_until else None,
-        ),
+        proposed=_describe_proposed(edits),
         lacks_account=basis.may_pay and payee is None,
         account=responses.DraftAccount(entered_by=payee.entered_by, is_half_replaced=payee.is_half_replaced)
         if payee
@@ -96,7 +92,22 @@ def _add_blanks(draft: Draft, content: Content) -> Content:
     return replace(content, fields=dict.fromkeys(sorted(names), "") | dict(content.fields))
 
 
-def _list_before(tx: Transaction, draft: Draft) -> list[dict[str, Any]]:
+def _describe_proposed(edits: Edits) -> responses.ProposedEntries:
+    proposed = responses.ProposedEntries(
+        granted_line=edits.granted_line, payment=None, concerned=None, valid_until=None
+    )
+    if payment := edits.payment:
+        proposed["payment"] = responses.DraftPayment(
+            amount=payment.amount, period=payment.period, first_month=payment.first_month, last_month=payment.last_month
+        )
+    if person := edits.concerned:
+        proposed["concerned"] = responses.DraftPerson(name=person.name, id_number=person.id_number)
+    if edits.valid_until:
+        proposed["valid_until"] = edits.valid_until.isoformat()
+    return proposed
+
+
+def _list_before(tx: Transaction, draft: Draft) -> list[StatedField]:
     licence = draft.basis.approval.licence
     if licence is None or not draft.basis.is_change:
         return []

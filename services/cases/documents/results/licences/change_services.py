@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterable
 from typing import Final
 
-from chassis.domain.responses.licences import FamilyService
+from chassis.domain.responses.items import FamilyService
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
+from chassis.domain.responses.results import AnnexView, StatedField
 from onehall.contracts.doubts.words import is_placeholder
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
@@ -19,7 +20,7 @@ from services.cases.documents.results.views import annex_view, describe_values
 
 @dataclass(frozen=True, slots=True)
 class Changes:
-    fields: list[dict[str, Any]]
+    fields: list[StatedField]
     """The fields that are changed or added, with their new values."""
     tables: list[dict[str, str]]
     """The titles of the annex's tables that are changed or added."""
@@ -77,11 +78,11 @@ def list_changed_tables(item: ServiceItem, licence: Licence, answers: Mapping[st
     return [table["title"] for table in after if _read_rows(table) != before.get(table["title"]["zh-Hans"])]
 
 
-def _read_rows(table: Mapping[str, Any]) -> list[list[str]]:
+def _read_rows(table: AnnexView) -> list[list[str]]:
     return [list(map(read_value, row)) for row in table["rows"]]
 
 
-def read_value(field: Mapping[str, Any]) -> str:
+def read_value(field: StatedField) -> str:
     """Each service has its own codes for choices, so their labels are compared."""
     value = str(field["value"])
     label = field["labels"].get(value, {}).get("zh-Hans", value)

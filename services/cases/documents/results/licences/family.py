@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from chassis.domain.responses.licences import FamilyService
+from chassis.domain.responses.items import FamilyService
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.questions.conditional_documents import form_of
 from onehall.contracts.regions import nearest

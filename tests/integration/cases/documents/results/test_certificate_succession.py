@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
-from services.cases.casework.progress import queries as progress
+from services.cases.casework.progress import standing as case_standing
 from services.cases.diagnostics import manual_repairs
 from services.cases.documents.results import account_merge, queries
 from services.cases.documents.results import commands as results
@@ -252,7 +252,7 @@ def test_nobody_is_asked_to_collect_a_permit_that_does_not_count(holder):
     older, newer = holder.accepted(FIRST), holder.granted(FIRST + timedelta(days=3))
     holder.act_on_day(older, "approve", FIRST + timedelta(days=9), newer="keep")
     with opened(holder.database, actor=Actor("notify", "notify", scopes=("contacts",))) as tx:
-        statuses = progress.list_standing(tx, [older, newer])
+        statuses = case_standing.list_standing(tx, [older, newer])
     assert [bool(statuses[number]["delivery"]) for number in (older, newer)] == [False, True]
     assert [statuses[number]["valid_until"] is None for number in (older, newer)] == [True, False]
 

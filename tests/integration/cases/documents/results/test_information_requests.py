@@ -8,7 +8,7 @@ from chassis.domain.remedies import describe_remedy
 from gateway.pages.cases.status_text import for_applicant
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
-from services.cases.casework.progress.queries import list_standing
+from services.cases.casework.progress.standing import list_standing
 from services.cases.catalogue.family_proposals import is_named_as_information_request
 from services.cases.catalogue.links.model import Links, ResultLink
 from tests.support.cases.result_drafts import CHINESE, Office, service, translate

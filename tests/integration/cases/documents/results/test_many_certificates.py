@@ -15,8 +15,8 @@ from services.cases.documents.evidence.choices import ChoiceFinder
 from services.cases.documents.evidence.domain import Source
 from services.cases.documents.evidence.source_lookup import find_holder_fields
 from services.cases.documents.results.licences import store as licence_store
-from services.cases.filing.drafts import start_page
 from tests.support.cases.driver import SUPERVISOR, Driver
+from tests.support.cases.start_page import get_start
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.factories.id_numbers import new_id_number
 
@@ -62,9 +62,9 @@ def holder(cases_database):
 
 
 def test_the_oldest_certificate_breaks_the_condition_to_have_none(holder):
-    (unmet,) = holder.do(start_page.get_start, "stall", {"name": "陈大山"}, {})["hindrances"]
+    (unmet,) = holder.do(get_start, "stall", {"name": "陈大山"}, {})["hindrances"]
     assert unmet["certificate"]["case"] == holder.oldest
-    assert holder.do(start_page.get_start, "stall", {"name": "王五"}, {})["hindrances"] == []
+    assert holder.do(get_start, "stall", {"name": "王五"}, {})["hindrances"] == []
 
 
 def test_the_oldest_certificate_is_evidence(holder):

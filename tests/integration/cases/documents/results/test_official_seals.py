@@ -198,7 +198,7 @@ def test_the_first_download_lets_the_document_be_sealed_at_once(city):
     for _ in range(40):
         # whoever waits may poll often
         found = city.within(official_seals.download_sealed, KEYS, number, None, actor=city.citizen)
-        assert found["sealed"] is None
+        assert found is None
     city.seal()
     assert city.sealed(number)
     # other languages say that they are translations

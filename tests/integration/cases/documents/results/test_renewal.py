@@ -14,9 +14,9 @@ from services.cases.documents.results.commands import revoke_result
 from services.cases.filing.drafts import commands as draft_commands
 from services.cases.filing.drafts import queries as drafts
 from services.cases.filing.drafts import renewal
-from services.cases.filing.drafts.start_page import get_start
 from tests.support.cases.driver import CLERK, NOW, OFFICER, Driver
 from tests.support.cases.places import read_places
+from tests.support.cases.start_page import get_start
 from tests.support.cases.transactions import opened
 
 CATALOGUE = shipped()

@@ -113,6 +113,6 @@ def test_the_page_of_a_revoked_case_grants_the_applicant_no_amount() -> None:
 
 def test_a_colleague_whose_name_is_unknown_is_not_called_by_the_id_of_their_account() -> None:
     account = "125281c5-763d-421e-8eac-4849f9bd8a52"
-    choices = {"assign": [{"subject": account, "name": account, "username": None}]}
-    _, gateway = staff(file=DECIDED | {"choices": choices, "looked_at_by": account})
+    assignable = [{"subject": account, "name": account}]
+    _, gateway = staff(file=DECIDED | {"assignable": assignable, "looked_at_by": account})
     assert "A colleague is viewing this case" in gateway.get(PAGE, headers=ENGLISH).text

@@ -19,6 +19,7 @@ ADDRESS = {"title": dict.fromkeys(LANGUAGES, "Address"), "format": None, "labels
 NEWER = {
     "number": "OH-2",
     "submitted_at": "2026-03-05T02:00:00+00:00",
+    "may_replace": True,
     "answers": [ADDRESS | {"here": "<Old Street>", "there": "New Street"}],
 }
 

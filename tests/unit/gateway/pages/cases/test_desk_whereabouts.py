@@ -8,7 +8,7 @@ from tests.support.gateway.fakes import CASE, FILE, OFFICE
 from tests.support.gateway.sessions import signed_in
 
 OTHER = OFFICE | {"department": "market-regulation", "name": {"en": "Market Regulation of Qianfeng"}}
-DESK = FILE | {"actions": ["transfer"], "choices": {"transfer": [OTHER]}, "assigned": "nobody"}
+DESK = FILE | {"actions": ["transfer"], "other_offices": [OTHER], "assigned": "nobody"}
 
 
 def test_a_transfer_preselects_no_office_and_its_confirmation_names_the_chosen_one() -> None:

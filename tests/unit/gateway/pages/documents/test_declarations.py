@@ -136,7 +136,7 @@ def test_the_page_of_a_correction_leads_to_where_something_is_declared() -> None
 
 
 def test_staff_read_what_was_declared_and_record_what_they_find() -> None:
-    check = {"due_on": "2026-12-01", "outcome": None, "checked_at": None, "may_record": True}
+    check = {"due_on": "2026-12-01", "outcome": None, "may_record": True}
     answers = {
         "cases.get_case_file": file("sub-2", declared=True, declaration_check=check),
         "cases.record_declaration_check": None,

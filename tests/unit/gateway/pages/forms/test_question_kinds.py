@@ -12,7 +12,7 @@ from gateway.pages.cases.approval_fields import granted_in, marker_value
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.questions.answer_text import answer_in_words
 from onehall.contracts.errors import Fault
-from services.cases.documents.results.views import spelling_of
+from services.cases.documents.results.views import describe_value
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item, field
 from tests.support.cases.subsidy_item import subsidy_item
 from tests.support.gateway.fakes import CASE
@@ -98,8 +98,8 @@ def test_an_officer_can_grant_several_choices_and_an_entry_of_a_list() -> None:
 
 def test_a_result_prints_units_times_and_several_choices() -> None:
     plain, fields = {"format": None, "labels": {}}, ITEM["form"]["properties"]
-    assert answer_in_words(plain | spelling_of(fields["scope"], ["food", "retail"]), ZH) == "餐饮、零售"
-    assert answer_in_words(plain | {"value": "40"} | spelling_of(fields["total"], "40"), ZH) == "40 万元"
+    assert answer_in_words(describe_value(fields, {"scope": ["food", "retail"]}, "scope"), ZH) == "餐饮、零售"
+    assert answer_in_words(describe_value(fields, {"total": "40"}, "total"), ZH) == "40 万元"
     assert answer_in_words(plain | {"value": "2027-01-05T08:30", "format": "day-time"}, ZH) == "2027年1月5日 08:30"
 
 

@@ -36,7 +36,7 @@ WAITING: list[dict[str, Any]] = [
     ABOUT
     | {"kind": "correct", "number": "OH-1", "on": "2027-01-04", "missing": [{"en": "Lease", "zh-Hans": "租赁合同"}]},
     ABOUT | {"kind": "supply", "number": "OH-2", "on": None, "missing": []},
-    ABOUT | {"kind": "evidence", "number": "OH-3", "on": None, "joint": None},
+    ABOUT | {"kind": "evidence", "number": "OH-3", "on": None},
     ABOUT | {"kind": "fetch", "number": "OH-4", "on": "2026-12-01", "ways": ["download", "counter"]},
     ABOUT | {"kind": "fetch", "number": "OH-5", "on": "2026-12-01", "ways": ["counter"]},
     ABOUT | {"kind": "renew", "number": "OH-6", "on": "2027-01-09", "name": NAME, "certificate": "OH-6-1"},
