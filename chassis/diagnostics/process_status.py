@@ -7,9 +7,12 @@ import os
 import socket
 import time
 from collections.abc import Mapping
+from contextlib import closing
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
+from http import HTTPStatus
+from http.client import HTTPConnection
 from typing import Any
 
 from chassis.config import settings
@@ -92,14 +95,14 @@ def _poll_at(endpoints: Mapping[str, str], timeout_seconds: float) -> list[Proce
 def _poll(name: str, endpoint: str, timeout_seconds: float) -> ProcessStatus:
     if endpoint == _NOWHERE:
         return ProcessStatus(name, None)
-    # imported here, because the services use this module's types, but never poll
-    import httpx2
-
-    from chassis.net.ca_bundle import authorities_for
-
-    url, sent = f"http://{endpoint}{statusz.PATH}", datetime.now(UTC)
-    response = httpx2.get(url, timeout=timeout_seconds, trust_env=False, verify=authorities_for(url)).raise_for_status()
-    status = dict(response.json())
+    sent = datetime.now(UTC)
+    # Loading `httpx2` would take a command longer than all its requests.
+    with closing(HTTPConnection(endpoint, timeout=timeout_seconds)) as connection:
+        connection.request("GET", statusz.PATH)
+        response = connection.getresponse()
+        if response.status != HTTPStatus.OK:
+            return ProcessStatus(name, None)
+        status = dict(json.load(response))
     # another program may have the port now
     return ProcessStatus(name, status if "process" in status else None, (sent, datetime.now(UTC)))
 

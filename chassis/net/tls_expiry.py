@@ -12,7 +12,6 @@ from collections.abc import Iterable
 from datetime import datetime
 from urllib.parse import urlsplit
 
-from cryptography import x509
 from prometheus_client import Gauge
 
 log = logging.getLogger(__name__)
@@ -38,6 +37,9 @@ def tls_servers(urls: Iterable[str]) -> dict[str, tuple[str, int]]:
 
 def expiry_of(host: str, port: int) -> datetime:
     """Return when the certificate of this server expires. Raise `OSError` if it does not respond."""
+    # imported here, because a platform without TLS never needs it
+    from cryptography import x509
+
     # do not check the certificate, so that an expired one can be read, too. This is safe, because nothing is sent over
     # this connection
     context = ssl.create_default_context()

@@ -7,6 +7,7 @@ import os
 import shutil
 import sys
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing
 from dataclasses import dataclass
 from functools import partial
 from typing import BinaryIO
@@ -27,6 +28,7 @@ from chassis.util.state_folder import state_folder
 from cli.common.i18n import ENGLISH, current_language
 from cli.common.output import print_and_exit, with_json
 from cli.doctor import certificates, database_locks, databases, hardening, replication, upload_decoding
+from cli.doctor.connections import Connections
 from onehall.contracts import release, topology
 
 SHORT_SECONDS = 3.0
@@ -64,11 +66,12 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
         sys.exit(format_text("no-platform", {"file": state_folder() / "environment"}, language))
     settings.load_local_environment()
     network = policies.read() if policies else None
+    connections = click.get_current_context().with_resource(closing(Connections()))
     if is_hardening:
-        lines = [finding.to_line(language) for finding in hardening.find(network)]
+        lines = [finding.to_line(language) for finding in hardening.find(connections, network)]
         verdict = None
     else:
-        report = _examine(network)
+        report = _examine(connections, network)
         health = [finding.to_line(language) for finding in report.health]
         safety = [finding.to_line(language) for finding in report.safety]
         lines = [*health, *safety]
@@ -77,16 +80,16 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
     print_and_exit(lines, as_json=as_json, verdict=verdict, language=language)
 
 
-def _examine(network: bytes | None = None) -> Report:
+def _examine(connections: Connections, network: bytes | None = None) -> Report:
     # imported here, because it loads much of the services, which `--hardening` does not need
     from cli.doctor import tables
 
     safety = hardening.about_policies(network)
     checks: dict[str, Callable[[], object]] = {
         "processes": process_status.poll_all,
-        "databases": databases.check,
-        "locks": database_locks.find,
-        "roles": lambda: list(hardening.about_roles()),
+        "databases": partial(databases.check, connections),
+        "locks": partial(database_locks.find, connections),
+        "roles": lambda: list(hardening.about_roles(connections)),
         "ports": lambda: list(hardening.about_ports()),
     }
     first = parallel_checks.run_all(checks)
@@ -99,9 +102,9 @@ def _examine(network: bytes | None = None) -> Report:
     seconds = SHORT_SECONDS if held or any(from_here.values()) else parallel_checks.TIMEOUT_SECONDS
     writable = [service for service, failure in from_here.items() if failure is None]
     checks = {
-        "tables": partial(tables.find, seconds - 0.5),
-        "logins": tables.load_logins,
-        "replication": partial(replication.find, writable, seconds - 0.5),
+        "replication": partial(replication.find, connections, writable, seconds - 0.5),
+        "logins": partial(tables.load_logins, connections),
+        "tables": partial(tables.find, connections, seconds - 0.5),
         "certificates": certificates.find,
     }
     second = parallel_checks.run_all(checks, seconds)

@@ -11,11 +11,11 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis.config import settings
 from chassis.db import synchronous_standby
-from chassis.db.database import Database, Session
+from chassis.db.database import Session
 from chassis.diagnostics import next_steps, parallel_checks
 from chassis.diagnostics.findings import Finding, State
+from cli.doctor.connections import Connections
 from onehall.contracts import topology
 
 LASTS_SECONDS = 1.0
@@ -51,12 +51,12 @@ _HOLDERS = text(
 )
 
 
-def find() -> list[Finding]:
+def find(connections: Connections) -> list[Finding]:
     """Return a finding for each session that blocks others. A database whose locks cannot be read has one, too, since
     it may still respond to simpler queries."""
     named = [name for name in topology.SERVICES if os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL")]
     results = parallel_checks.run_all(
-        {name: partial(_check_database, name) for name in named}, parallel_checks.TIMEOUT_SECONDS - 1
+        {name: partial(_check_database, connections, name) for name in named}, parallel_checks.TIMEOUT_SECONDS - 1
     )
     findings = []
     for service, found in results.items():
@@ -67,9 +67,8 @@ def find() -> list[Finding]:
     return findings
 
 
-def _check_database(service: str) -> list[Finding]:
-    database = Database(settings.database_url(service), pool_size=1)
-    with database.transaction() as session:
+def _check_database(connections: Connections, service: str) -> list[Finding]:
+    with connections.transaction(service) as session:
         if synchronous_standby.is_missing(session.connection.dbapi_connection):
             # sessions of other roles may wait for it, too, and PostgreSQL does not show us that
             return []
@@ -77,7 +76,7 @@ def _check_database(service: str) -> list[Finding]:
     if not before:
         return []
     time.sleep(LASTS_SECONDS)
-    with database.transaction() as session:
+    with connections.transaction(service) as session:
         return [_finding(service, holder) for holder in _holders(session) if holder.pid in before]
 
 

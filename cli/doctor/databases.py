@@ -9,14 +9,13 @@ from functools import partial
 
 from sqlalchemy import text
 
-from chassis.config import settings
 from chassis.db import synchronous_standby
-from chassis.db.database import Database
 from chassis.db.postgres import NO_CONNECTION, error_code_of
 from chassis.diagnostics import parallel_checks, status_checks
 from chassis.diagnostics.dependency_reports import DependencyReport, current_failure
 from chassis.diagnostics.findings import Finding, State
 from chassis.observability import dependency_health
+from cli.doctor.connections import Connections
 from onehall.contracts import topology
 
 _READ_ONLY = text(
@@ -28,12 +27,12 @@ _READ_ONLY = text(
 _STANDBY_NAMES = text("SELECT current_setting('synchronous_standby_names')")
 
 
-def check() -> dict[str, Finding | None]:
+def check(connections: Connections) -> dict[str, Finding | None]:
     """Map each service to the finding about its database's failure, or to None if the database works. This command
     connects to the databases itself."""
     named = [name for name in topology.SERVICES if os.environ.get(_setting(name))]
     results = parallel_checks.run_all(
-        {name: partial(_check_database, name) for name in named}, parallel_checks.TIMEOUT_SECONDS - 1
+        {name: partial(_check_database, connections, name) for name in named}, parallel_checks.TIMEOUT_SECONDS - 1
     )
     return {
         name: status_checks.failing_database(name, error_code_of(found)) if isinstance(found, Exception) else found
@@ -61,8 +60,8 @@ def findings_of(
             yield Finding(State.UNSEEN, "database-unseen", {"service": service, "setting": _setting(service)})
 
 
-def _check_database(service: str) -> Finding | None:
-    with Database(settings.database_url(service), pool_size=1).transaction() as session:
+def _check_database(connections: Connections, service: str) -> Finding | None:
+    with connections.transaction(service) as session:
         if synchronous_standby.is_missing(session.connection.dbapi_connection):
             return _standby_missing(service, session.execute(_STANDBY_NAMES).scalar_one())
         is_read_only, is_standby, source = session.execute(_READ_ONLY).one()

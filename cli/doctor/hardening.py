@@ -9,21 +9,17 @@ from dataclasses import dataclass
 from functools import partial
 from urllib.parse import unquote, urlsplit
 
-import httpx2
 from sqlalchemy import text
 
-from chassis.config import hardening_checks, settings
-from chassis.db.database import Database
+from chassis.config import hardening_checks
 from chassis.diagnostics import parallel_checks, process_status
 from chassis.diagnostics.findings import Finding, State
 from chassis.diagnostics.process_status import ProcessesNotFound, ProcessStatus
-from chassis.net.ca_bundle import authorities_for
-from chassis.observability import statusz
 from cli.doctor import network_policies
+from cli.doctor.connections import Connections
 from onehall.contracts import topology
 
 _THIS = "onehall"
-_SECONDS = 4.0
 _NOTHING_FOUND = {"repeated": "weak.none-within", "plain": "weak.none-between"}
 """The texts for rules that never see everything."""
 
@@ -63,7 +59,7 @@ class _Role:
     logs_values: bool
 
 
-def find(network: bytes | None = None) -> list[Finding]:
+def find(connections: Connections, network: bytes | None = None) -> list[Finding]:
     """Run these checks alone, and say which processes they could not see."""
     statuses: list[ProcessStatus] = []
     found = about_policies(network)
@@ -71,7 +67,7 @@ def find(network: bytes | None = None) -> list[Finding]:
         statuses = process_status.poll_all()
     except ProcessesNotFound as unfound:
         found.append(Finding(State.UNSEEN, unfound.args[0]))
-    found += [*about_processes(statuses), *about_roles(), *about_ports()]
+    found += [*about_processes(statuses), *about_roles(connections), *about_ports()]
     if silent := sorted({each.process for each in statuses if hardening_checks.ENTRY not in (each.status or {})}):
         found.append(Finding(State.UNSEEN, "weak-untold", {"processes": ", ".join(silent)}, next="onehall doctor"))
     return found
@@ -126,12 +122,14 @@ def _about_broker(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
             yield Finding(State.WRONG, "broker-rights-wide", {"account": account, "rights": ", ".join(sorted(rights))})
 
 
-def about_roles() -> Iterator[Finding]:
+def about_roles(connections: Connections) -> Iterator[Finding]:
     """Yield a finding for each service's role in PostgreSQL: it needs its own database, and nothing else. Yield
     another if its failed statements reach the server's log."""
     urls = {name: os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL") for name in topology.SERVICES}
     databases = {name: unquote(urlsplit(url).path.removeprefix("/")) for name, url in urls.items() if url}
-    checks = {name: partial(_rights, name, sorted({*databases.values()} - {own})) for name, own in databases.items()}
+    checks = {}
+    for name, own in databases.items():
+        checks[name] = partial(_rights, connections, name, sorted({*databases.values()} - {own}))
     for service in (name for name, url in urls.items() if not url):
         yield Finding(
             State.NOTE, "role-skipped", {"service": service, "setting": f"ONEHALL_{service.upper()}_DATABASE_URL"}
@@ -154,8 +152,8 @@ def about_roles() -> Iterator[Finding]:
             yield Finding(State.WELL, "role-well", {"service": service})
 
 
-def _rights(service: str, others: list[str]) -> _Role:
-    with Database(settings.database_url(service), pool_size=1).transaction() as session:
+def _rights(connections: Connections, service: str, others: list[str]) -> _Role:
+    with connections.transaction(service) as session:
         return _Role(*session.execute(_RIGHTS, {"others": others}).one())
 
 
@@ -164,17 +162,7 @@ def about_ports() -> Iterator[Finding]:
     if os.environ.get("ONEHALL_ENVIRONMENT") != "production":
         yield Finding(State.NOTE, "ports-skipped")
         return
-    base = os.environ.get("ONEHALL_BASE_URL", "")
-    try:
-        status_codes = {path: _status(base + path) for path in (statusz.PATH, "/metrics")}
-    except httpx2.HTTPError:
-        yield Finding(State.NOTE, "ports-unseen", {"address": base}, next=f"curl -i {base}/metrics")
-        return
-    if open_ := [path for path, status in status_codes.items() if status == httpx2.codes.OK]:
-        yield Finding(State.WRONG, "ports-open", {"address": base, "paths": ", ".join(open_)})
-    else:
-        yield Finding(State.WELL, "ports-closed", {"address": base})
+    # imported here, because only this check needs an HTTP client with TLS
+    from cli.doctor import public_ports
 
-
-def _status(url: str) -> int:
-    return httpx2.get(url, timeout=_SECONDS, trust_env=False, verify=authorities_for(url)).status_code
+    yield public_ports.check(os.environ.get("ONEHALL_BASE_URL", ""))

@@ -7,11 +7,10 @@ from functools import partial
 
 from sqlalchemy import text
 
-from chassis.config import settings
 from chassis.db import synchronous_standby
-from chassis.db.database import Database
 from chassis.diagnostics import next_steps, parallel_checks
 from chassis.diagnostics.findings import Finding, State
+from cli.doctor.connections import Connections
 
 # backups and logical subscribers have a WAL sender, too. Only the latter are connected to a database
 _HAS_STANDBY = text(
@@ -26,9 +25,9 @@ _HAS_STANDBY = text(
 _WAS_PROMOTED = text("SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8) <> '00000001'")
 
 
-def find(services: Iterable[str], seconds: float) -> list[Finding]:
+def find(connections: Connections, services: Iterable[str], seconds: float) -> list[Finding]:
     """Check the databases of these services. They share a finding, because they usually share a server."""
-    results = parallel_checks.run_all({name: partial(_check_database, name) for name in services}, seconds)
+    results = parallel_checks.run_all({name: partial(_check_database, connections, name) for name in services}, seconds)
     findings = []
     for state in (State.WRONG, State.NOTE):
         names = [name for name, result in results.items() if result is state]
@@ -39,8 +38,8 @@ def find(services: Iterable[str], seconds: float) -> list[Finding]:
     return findings
 
 
-def _check_database(service: str) -> State:
-    with Database(settings.database_url(service), pool_size=1).transaction() as session:
+def _check_database(connections: Connections, service: str) -> State:
+    with connections.transaction(service) as session:
         if synchronous_standby.is_required(session.connection.dbapi_connection):
             return State.WELL
         if next_steps.is_kubernetes() or session.execute(_HAS_STANDBY).scalar_one():

@@ -5,19 +5,16 @@ from __future__ import annotations
 
 import functools
 import os
-import threading
 from collections.abc import Callable
-from contextlib import closing
 from datetime import datetime
 from functools import partial
-from typing import Final
 
-from chassis.db.database import Database, Session
+from chassis.db.database import Session
 from chassis.diagnostics import parallel_checks, table_checks
 from chassis.diagnostics.findings import Finding, without_repeats
 from chassis.diagnostics.table_checks import Check
 from cli.common.identity_context import identity_call, keys_of
-from cli.common.settings_and_databases import database_of
+from cli.doctor.connections import Connections
 from onehall.contracts.city import Directory
 from onehall.contracts.errors import ServiceUnavailable
 from services.cases.catalogue import cache, handovers, store
@@ -27,7 +24,6 @@ from services.cases.city.cross_region.city_directory import Places
 from services.cases.core.encryption import Ciphers, ciphers_of
 from services.cases.diagnostics import backup_age
 from services.cases.diagnostics import checks as cases_checks
-from services.identity.authentication.upstreams import verifying_logins
 from services.identity.core.identifiers import store as identifiers
 from services.identity.diagnostics import checks as identity_checks
 from services.identity.diagnostics import external_logins
@@ -35,40 +31,14 @@ from services.identity.people.staff import store as staff
 from services.identity.settings import IdentitySettings
 from services.rating import diagnostics as rating_checks
 
-_CONNECTIONS: Final = 4
-"""For each database. Connecting takes longer than most checks, so they share connections. A few slow checks, and those
-that read a second time, must leave one for the others."""
 
-
-class _Databases:
-    """The connection pools of one run of the checks, which call `read` in parallel."""
-
-    def __init__(self) -> None:
-        self._pools: dict[str, Database] = {}
-        self._opening = threading.Lock()
-
-    def read[T](
-        self, service: str, query: Callable[[Session], T], timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS
-    ) -> T:
-        with self._opening:
-            if service not in self._pools:
-                self._pools[service] = database_of(service, _CONNECTIONS)
-        return table_checks.read(self._pools[service], query, timeout_seconds)
-
-    def close(self) -> None:
-        with self._opening:
-            for pool in self._pools.values():
-                pool.dispose()
-
-
-def find(timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS) -> list[Finding]:
-    with closing(_Databases()) as databases:
-        checks = [(service, check) for service, listed in _list_checks(databases).items() for check in listed]
-        runs = {
-            index: partial(databases.read, service, check.find, timeout_seconds)
-            for index, (service, check) in enumerate(checks)
-        }
-        results = parallel_checks.run_all(runs, timeout_seconds)
+def find(connections: Connections, timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS) -> list[Finding]:
+    checks = [(service, check) for service, listed in _list_checks(connections).items() for check in listed]
+    runs = {
+        index: partial(connections.read, service, check.find, timeout_seconds)
+        for index, (service, check) in enumerate(checks)
+    }
+    results = parallel_checks.run_all(runs, timeout_seconds)
     found = []
     for index, (_, check) in enumerate(checks):
         result = results[index]
@@ -76,20 +46,21 @@ def find(timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS) -> list[Findi
     return without_repeats(found)
 
 
-def load_logins() -> dict[str, datetime]:
-    with closing(_Databases()) as databases:
-        return databases.read("identity", external_logins.load_added_times)
+def load_logins(connections: Connections) -> dict[str, datetime]:
+    return connections.read("identity", external_logins.load_added_times)
 
 
-def _list_checks(databases: _Databases) -> dict[str, list[Check]]:
+def _list_checks(connections: Connections) -> dict[str, list[Check]]:
     default_days = IdentitySettings.model_fields["signing_key_days"].default
     sources = cases_checks.Sources(
         catalogue=load_catalogue,
-        places=partial(_load_places, functools.cache(partial(databases.read, "cases", current_directory.read_entered))),
+        places=partial(
+            _load_places, functools.cache(partial(connections.read, "cases", current_directory.read_entered))
+        ),
         ciphers=_require_ciphers,
-        posts=partial(databases.read, "identity", staff.count_posts),
-        can_verify_online=partial(databases.read, "identity", _can_verify_online),
-        rating_has_places_file=partial(databases.read, "rating", partial(table_checks.has_places_file, "rating")),
+        posts=partial(connections.read, "identity", staff.count_posts),
+        can_verify_online=partial(connections.read, "identity", _can_verify_online),
+        rating_has_places_file=partial(connections.read, "rating", partial(table_checks.has_places_file, "rating")),
     )
     checks = {
         "identity": identity_checks.list_checks(
@@ -101,7 +72,7 @@ def _list_checks(databases: _Databases) -> dict[str, list[Check]]:
     if os.environ.get("ONEHALL_NOTIFY_DATABASE_URL"):
         checks["notify"] = table_checks.list_common("notify")
     if os.environ.get("ONEHALL_RATING_DATABASE_URL"):
-        checks["rating"] = rating_checks.list_checks(partial(databases.read, "cases", backup_age.load_time))
+        checks["rating"] = rating_checks.list_checks(partial(connections.read, "cases", backup_age.load_time))
     return checks
 
 
@@ -134,4 +105,9 @@ def _can_verify_online(session: Session) -> bool:
     # this command may run without the settings of `identity`, so a register also shows by its work
     if os.environ.get("ONEHALL_REGISTRY_URL") or identifiers.has_verified_by_registry(session):
         return True
-    return keys_of("cookie") is not None and bool(verifying_logins.list_labels(identity_call().within(session)))
+    if keys_of("cookie") is None:
+        return False
+    # imported here, because it loads the clients of all providers
+    from services.identity.authentication.upstreams import verifying_logins
+
+    return bool(verifying_logins.list_labels(identity_call().within(session)))

@@ -45,7 +45,7 @@ SERVICES = {
 _NO_COMMAND_NEEDS = _RARE | _WORKER
 COMMANDS = {
     "status": set(),
-    "doctor": {"services"},
+    "doctor": {"services", "httpx2", "cryptography.x509"},
     "case show": {"cli.commands.legacy_import"},
     "city export": {"gateway"},
     "catalogue templates": {"services.cases.item_editing"},
@@ -107,7 +107,7 @@ def test_a_command_that_looks_loads_only_what_it_needs(command):
 
 
 def test_the_checks_of_the_tables_load_no_running_service():
-    assert not list_loaded("import cli.doctor.tables") & (_NO_COMMAND_NEEDS | {"holidays"})
+    assert not list_loaded("import cli.doctor.tables") & (_NO_COMMAND_NEEDS | {"holidays", "httpx2", "joserfc"})
 
 
 def test_no_import_loads_the_dictionary_of_traditional_characters():

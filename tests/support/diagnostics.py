@@ -3,11 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import closing
 
 from chassis.db.database import Database, Session
 from chassis.diagnostics import table_checks
 from cli.doctor import tables
+from cli.doctor.connections import Connections
 from tests.support.servers.processes import SLOW
+
+
+def run_check[T](check: Callable[..., T], *arguments: object) -> T:
+    with closing(Connections()) as connections:
+        return check(connections, *arguments)
 
 
 def find_in[T](database: Database, check: Callable[[Session], T]) -> T:

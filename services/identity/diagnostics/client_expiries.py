@@ -11,11 +11,11 @@ from chassis.db.database import Session
 from chassis.diagnostics import expiries
 from chassis.diagnostics.findings import Finding, State
 from chassis.util import clock
-from services.identity.oauth import signing_keys
 
 _CLIENTS = text(
     "SELECT id, ends_at FROM clients WHERE NOT is_disabled AND ends_at BETWEEN :since AND :until ORDER BY ends_at, id"
 )
+_NEWEST_KEYS = text("SELECT alg, max(current_from) FROM signing_keys GROUP BY alg")
 
 
 def find(max_key_age: timedelta, session: Session) -> list[Finding]:
@@ -30,9 +30,8 @@ def find(max_key_age: timedelta, session: Session) -> list[Finding]:
 def _late_keys(session: Session, now: datetime, max_age: timedelta) -> Iterator[Finding]:
     """Yield a finding for each signing key that should have been rotated before now. `identity` rotates these keys by
     itself, so they have no fixed expiry."""
-    stored = signing_keys.list_keys(session)
-    for alg in sorted({key.alg for key in stored}):
-        age = now - max(key.current_from for key in stored if key.alg == alg)
+    for alg, current_from in sorted(session.execute(_NEWEST_KEYS)):
+        age = now - current_from
         if age > max_age + timedelta(days=1):
             values = {"alg": alg, "days": age.days, "longest_days": max_age.days}
             yield Finding(State.NOTE, "signing-key-late", values, next="onehall key rotate")

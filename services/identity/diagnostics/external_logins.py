@@ -8,7 +8,6 @@ from chassis.db.database import Session
 from chassis.diagnostics.findings import Finding, State
 from services.identity.authentication.upstreams import store
 from services.identity.authentication.upstreams.domain import WECHAT, read_wechat_app_id
-from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.people.staff import role_mapping_store
 
 _ADDRESSES_CHECKED = "are_addresses_checked"
@@ -33,10 +32,17 @@ def _find_unanswered_address_checks(session: Session) -> list[Finding]:
     whether the provider checks them, so they are ignored until somebody does."""
     found = []
     for row in store.list_all(session):
-        if _ADDRESSES_CHECKED in KINDS[row.kind].options.model_fields and _ADDRESSES_CHECKED not in row.added_options:
+        if _ADDRESSES_CHECKED not in row.added_options and _asks_about_addresses(row.kind):
             step = f"onehall upstream add {row.name} --set {_ADDRESSES_CHECKED}=false"
             found.append(Finding(State.NOTE, "login-addresses-ignored", {"upstream": row.name}, next=step))
     return found
+
+
+def _asks_about_addresses(kind: str) -> bool:
+    # imported here, because it loads the clients of all providers
+    from services.identity.authentication.upstreams.providers.registry import KINDS
+
+    return _ADDRESSES_CHECKED in KINDS[kind].options.model_fields
 
 
 def find_other_wechat_account(app_id: str, session: Session) -> list[Finding]:

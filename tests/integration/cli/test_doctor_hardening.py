@@ -18,6 +18,11 @@ from cli.local.platform import Platform
 from onehall.contracts import topology
 from onehall.contracts.broker_accounts import NAMES
 from services.identity.broker import permissions
+from tests.support.diagnostics import run_check
+
+
+def check_roles():
+    return run_check(lambda connections: list(hardening.about_roles(connections)))
 
 
 @pytest.fixture(autouse=True)
@@ -55,14 +60,14 @@ def test_memberships_of_a_role_are_named(servers: Platform, monkeypatch: pytest.
     for service in topology.SERVICES:
         name = f"ONEHALL_{service.upper()}_DATABASE_URL"
         monkeypatch.setenv(name, servers.environment[name])
-    assert {found.code for found in hardening.about_roles()} == {"role-well"}
+    assert {found.code for found in check_roles()} == {"role-well"}
     group = f"group_{uuid.uuid4().hex}"
     with closing(database.connect(servers.ports["database"], servers.secret["database"])) as connection:
         connection.autocommit = True
         cursor = connection.cursor()
         cursor.execute(f"CREATE ROLE {group} NOINHERIT IN ROLE pg_read_all_data ROLE rating")
         try:
-            (found,) = (each for each in hardening.about_roles() if each.code != "role-well")
+            (found,) = (each for each in check_roles() if each.code != "role-well")
         finally:
             cursor.execute(f"DROP ROLE {group}")
     assert found.to_line().says == f"it is a member of the roles {group}, pg_read_all_data"
@@ -87,7 +92,7 @@ def test_a_server_that_logs_personal_data_is_named(
         try:
             for setting in settings:
                 cursor.execute(f"ALTER ROLE rating SET {setting}")
-            codes = [finding.to_line().code for finding in hardening.about_roles()]
+            codes = [finding.to_line().code for finding in check_roles()]
         finally:
             for setting in settings:
                 cursor.execute(f"ALTER ROLE rating RESET {setting.partition(' ')[0]}")

@@ -15,6 +15,7 @@ from chassis.diagnostics.findings import State
 from cli.doctor import command, database_locks
 from cli.local import database
 from cli.local.platform import Platform
+from tests.support.diagnostics import run_check
 from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.slow
@@ -36,7 +37,7 @@ def test_a_locked_table_is_the_one_finding_and_names_its_holder(url: str, monkey
     monkeypatch.setattr(command, "SHORT_SECONDS", 1.2)
     with closing(psycopg2.connect(url, application_name="psql")) as forgotten:
         forgotten.cursor().execute("LOCK TABLE cases")
-        found = command._examine().health
+        found = run_check(command._examine).health
         pid = forgotten.info.backend_pid
     (finding,) = (each for each in found if each.state == State.WRONG)
     assert "stored-unseen" not in [each.code for each in found]
@@ -44,7 +45,7 @@ def test_a_locked_table_is_the_one_finding_and_names_its_holder(url: str, monkey
     assert finding.values["waiting"] == 0, "the command itself does not count"
     assert f"{SETTING}=" in str(finding.next)
     assert f"pg_terminate_backend({pid})" in str(finding.next)
-    wait_until("the lock is gone", lambda: not database_locks.find())
+    wait_until("the lock is gone", lambda: not run_check(database_locks.find))
 
 
 def test_the_advice_ends_a_row_lock_of_another_role(servers: Platform, url: str) -> None:
@@ -59,7 +60,7 @@ def test_the_advice_ends_a_row_lock_of_another_role(servers: Platform, url: str)
         holder.autocommit = False
         holder.cursor().execute(lock)
         waiter = pool.submit(wait_for_the_row)
-        (finding,) = wait_until("the lock is found", database_locks.find)
+        (finding,) = wait_until("the lock is found", lambda: run_check(database_locks.find))
         assert (finding.values["waiting"], finding.values["tables"]) == (1, None)
         assert "the role postgres or a superuser" in finding.to_line().says
         path = f"{database.binary('psql').parent}:{os.environ['PATH']}"

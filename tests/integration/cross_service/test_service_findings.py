@@ -30,6 +30,7 @@ from services.notify.service import NotifyService
 from services.rating.service import RatingService
 from tests.support.cases.city import Replica
 from tests.support.checks.sql_counter import counting
+from tests.support.diagnostics import run_check
 from tests.support.identity.oauth_driver import COOKIE_KEY
 from tests.support.servers.processes import SLOW
 
@@ -121,7 +122,7 @@ def test_the_services_find_what_doctor_finds(services, servers, monkeypatch):
         lines = [finding.to_line("zh-Hans") for finding in findings]
         return [(line.state, line.what, line.says, line.since, line.hurt, line.next) for line in lines]
 
-    assert describe(found.findings) == describe(tables.find(SLOW))
+    assert describe(found.findings) == describe(run_check(tables.find, SLOW))
 
 
 @pytest.mark.parametrize(

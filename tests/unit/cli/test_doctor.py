@@ -11,7 +11,6 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 
-import httpx2
 import pytest
 from psycopg2 import OperationalError
 
@@ -40,6 +39,8 @@ from cli.doctor.command import (
     _about_processes,
 )
 from onehall.contracts import topology
+from tests.support.diagnostics import run_check
+from tests.support.fakes.json_server import JsonServer
 
 NOW = datetime.now(UTC)
 
@@ -358,19 +359,24 @@ def test_the_fullest_disk_of_a_city_s_platform_is_named(monkeypatch, free_gb, st
     assert not list(_about_disk([earlier_release, gone]))
 
 
-def test_another_program_at_the_port_of_a_process_is_no_response(monkeypatch):
-    response = httpx2.Response(200, json={"status": "ok"}, request=httpx2.Request("GET", "http://127.0.0.1"))
-    monkeypatch.setattr(httpx2, "get", lambda *_, **__: response)
-    assert [status.status for status in process_status.poll_local({"cases": 1})] == [None]
+def poll_server(status_code, content):
+    server = JsonServer(lambda *_: (status_code, content))
+    try:
+        (status,) = process_status.poll_local({"cases": int(server.url.rpartition(":")[2])})
+    finally:
+        server.stop()
+    return status
+
+
+@pytest.mark.parametrize("response", [(200, {"status": "ok"}), (200, b"<html>"), (500, {"process": "cases"})])
+def test_another_program_at_the_port_of_a_process_is_no_response(response):
+    assert poll_server(*response).status is None
 
 
 def test_a_clock_is_compared_with_the_time_of_its_response(monkeypatch):
     then = NOW - timedelta(minutes=1)
     monkeypatch.setattr(process_status, "datetime", SimpleNamespace(now=lambda _: then))
-    reported = {"process": "cases", "now": then.isoformat()}
-    response = httpx2.Response(200, json=reported, request=httpx2.Request("GET", "http://127.0.0.1"))
-    monkeypatch.setattr(httpx2, "get", lambda *_, **__: response)
-    (status,) = process_status.poll_local({"cases": 1})
+    status = poll_server(200, {"process": "cases", "now": then.isoformat()})
     assert status.status
     assert list(clock_skew.find([status])) == [], "other checks have taken a minute since"
 
@@ -405,7 +411,7 @@ def problems_with(monkeypatch, parts):
     )
     for check in ("databases.check", "database_locks.find", "tables.find", "tables.load_logins", "certificates.find"):
         monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])
-    return [found for found in command._examine().health if found.state == State.WRONG]
+    return [found for found in run_check(command._examine).health if found.state == State.WRONG]
 
 
 @pytest.mark.parametrize(

@@ -18,6 +18,7 @@ from chassis.diagnostics.findings import State
 from cli.doctor import command, hardening, network_policies
 from onehall.contracts.broker_accounts import NAMES, accounts
 from services.identity.broker import permissions
+from tests.support.diagnostics import run_check
 
 BASE = Path("deploy/k8s/base/network.yaml")
 
@@ -69,7 +70,7 @@ def healthy(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
         monkeypatch.setattr(f"cli.doctor.command.{check}", lambda *_: [])
     for check in ("databases.check", "database_locks.find", "tables.find", "tables.load_logins", "certificates.find"):
         monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])
-    monkeypatch.setattr(hardening, "about_roles", list)
+    monkeypatch.setattr(hardening, "about_roles", lambda _: [])
 
 
 @pytest.mark.usefixtures("healthy")
@@ -138,6 +139,6 @@ def test_what_was_not_checked_is_not_ok(
     monkeypatch.setattr("os.environ", {"ONEHALL_ENVIRONMENT": environment, "ONEHALL_BASE_URL": address})
     found = [each for each in hardening._about_settings([]) if each.state != State.WELL]
     assert {each.code for each in found} == skipped
-    found += [*hardening.about_roles(), *(hardening.about_ports() if environment == "local" else ())]
+    found += [*run_check(hardening.about_roles), *(hardening.about_ports() if environment == "local" else ())]
     assert len(found) == len(skipped) + 4 + (environment == "local")
     assert [each.code for each in found if not each.to_line("zh-Hans").says.startswith("未检查")] == []

@@ -9,6 +9,7 @@ from cli.commands import cases
 from cli.commands.catalogue import open_and_close
 from cli.doctor import command, database_locks, tables
 from onehall.contracts.errors import ServiceUnavailable
+from tests.support.diagnostics import run_check
 from tests.support.factories.case_traces import QUEUE, case_events, queue_count, traced_event
 
 
@@ -19,16 +20,16 @@ def fail(*_):
 def test_locks_that_cannot_be_read_are_unseen(monkeypatch):
     monkeypatch.setenv("ONEHALL_CASES_DATABASE_URL", "postgresql://unused")
     monkeypatch.setattr(database_locks, "_check_database", fail)
-    found = [(finding.state, finding.code, finding.values) for finding in database_locks.find()]
+    found = [(finding.state, finding.code, finding.values) for finding in run_check(database_locks.find)]
     assert (State.UNSEEN, "locks-unseen", {"service": "cases"}) in found
 
 
 def test_doctor_names_each_check_that_has_timed_out(monkeypatch):
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
     monkeypatch.setattr(parallel_checks, "run_all", lambda checks, *_: dict.fromkeys(checks, TimeoutError()))
-    unseen = {finding.code for finding in command._examine().health if finding.state == State.UNSEEN}
+    unseen = {finding.code for finding in run_check(command._examine).health if finding.state == State.UNSEEN}
     assert {"locks-unseen", "certificates-unseen", "stored-unseen"} <= unseen
-    unseen = {finding.code for finding in tables.find() if finding.state == State.UNSEEN}
+    unseen = {finding.code for finding in run_check(tables.find) if finding.state == State.UNSEEN}
     assert unseen == {"events-unseen", "clients-unseen", "logins-unseen", "agreements-unseen", "stored-unseen"}
 
 

@@ -29,6 +29,7 @@ from services.cases.integrations.subscriptions import commands as subscriptions
 from tests.support.cases.city import Replica
 from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import Work
+from tests.support.diagnostics import run_check
 from tests.support.servers.command_line import call_command
 
 OPERATOR = Actor("olga", "web", roles=("operator",))
@@ -242,7 +243,9 @@ def test_a_places_file_wins_until_it_is_moved_in(cases_database, servers, run, t
         for process in ("cases", "rating"):
             url = servers.environment[f"ONEHALL_{process.upper()}_DATABASE_URL"]
             startup_log.save(url, process, "-", {"": "0", "ONEHALL_PLACES_FILE": str(int(process in has_file))}, "")
-        return [found.code for found in tables.find(60) if found.to_line().what in ("directory", "stored cases")]
+        return [
+            found.code for found in run_check(tables.find, 60) if found.to_line().what in ("directory", "stored cases")
+        ]
 
     assert findings(["cases", "rating"]) == []
     assert "dry run" in run("city", "import", str(file), "--dry-run")[1]

@@ -30,6 +30,7 @@ from services.cases.core.handling import inherited_work
 from services.cases.documents.results.licences import family
 from tests.support.cases.city import Replica
 from tests.support.cases.driver import LiveDriver
+from tests.support.diagnostics import run_check
 from tests.support.servers.command_line import call_command
 
 OPERATOR = Actor("olga", "web", roles=("operator",))
@@ -314,7 +315,9 @@ def test_services_that_lose_their_last_officer_are_named_before_and_after(town):
     with pytest.MonkeyPatch.context() as patch:
         for name, value in town.environment.items():
             patch.setenv(name, value)
-        (finding,) = [finding for finding in tables.find(60) if finding.values.get("department") == town.third]
+        (finding,) = [
+            finding for finding in run_check(tables.find, 60) if finding.values.get("department") == town.third
+        ]
     assert town.meals in finding.values["items"]
     of_service = town.call("list_findings", [], False, False, actor=OPERATOR)["findings"]
     assert finding in map(from_record, of_service)

@@ -13,6 +13,7 @@ from chassis.diagnostics.findings import State
 from cli.doctor import databases, replication
 from onehall.contracts.errors import ServiceUnavailable
 from tests.chaos.support.faults import frozen
+from tests.support.diagnostics import run_check
 from tests.support.servers.database_cluster import database_cluster, database_settings
 from tests.support.servers.processes import SLOW, wait_until
 
@@ -120,7 +121,7 @@ def test_without_the_standby_reads_work_and_writes_fail_without_waiting(cluster,
     with pytest.raises(psycopg2.errors.ReadOnlySqlTransaction):
         postgres.connect(database.url, "test")
     assert cluster.list_waiting_commits() == []
-    assert "synchronous_standby_names: second" in databases.check()["cases"].to_line().says
+    assert "synchronous_standby_names: second" in run_check(databases.check)["cases"].to_line().says
 
     cluster.set_synchronous_standbys("")
     wait_until("the database is writable", lambda: database.write_error() is None)
@@ -128,7 +129,7 @@ def test_without_the_standby_reads_work_and_writes_fail_without_waiting(cluster,
 
 def test_doctor_names_a_cluster_that_can_lag(cluster, database, monkeypatch):
     def states():
-        return [finding.to_line().state for finding in replication.find(["cases", "rating"], SLOW)]
+        return [finding.to_line().state for finding in run_check(replication.find, ["cases", "rating"], SLOW)]
 
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
     wait_until("a single server is no cluster", lambda: states() == [])
