@@ -2019,7 +2019,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0194');
+INSERT INTO alembic_version VALUES ('0195');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2801,6 +2801,8 @@ CREATE INDEX results_numbers ON results USING gin (number_hashes) WITH (fastupda
 
 CREATE INDEX results_of_office ON results USING btree (department, item, region) WHERE (decision = 'approved'::text);
 
+CREATE INDEX results_renewed ON results USING btree (valid_until) WHERE ((status = 'superseded'::text) AND (end_reason = 'renewed'::text));
+
 CREATE INDEX results_revoked ON results USING btree (item, number) WHERE (status = 'revoked'::text);
 
 CREATE INDEX results_shapes ON results USING btree (holder, shape, id);
@@ -2810,6 +2812,8 @@ CREATE INDEX results_unread ON results USING btree (id) WHERE ((number_hashes IS
 CREATE UNIQUE INDEX results_valid ON results USING btree (number) WHERE (status = 'valid'::text);
 
 CREATE INDEX results_values ON results USING gin (value_hashes) WITH (fastupdate=off) WHERE (value_hashes IS NOT NULL);
+
+CREATE INDEX results_without_company ON results USING btree (number) WHERE (starts_with(holder, 'company:'::text) AND (company IS NULL) AND (decision = 'approved'::text) AND (status = 'valid'::text));
 
 CREATE INDEX results_without_issuer ON results USING btree (id) WHERE (issuer_name IS NULL);
 

@@ -908,7 +908,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0074');
+INSERT INTO alembic_version VALUES ('0075');
 
 INSERT INTO history VALUES (0);
 
@@ -1181,11 +1181,9 @@ CREATE INDEX access_log_of_account ON access_log USING btree (account, at, id);
 
 CREATE INDEX access_log_of_case ON access_log USING btree (number, at, id) WHERE (number IS NOT NULL);
 
-CREATE INDEX access_log_of_counters ON access_log USING btree (at, id) WHERE (what = 'account'::text);
+CREATE INDEX access_log_of_department ON access_log USING btree (department, at, id) WHERE (department IS NOT NULL);
 
-CREATE INDEX access_log_of_failures ON access_log USING btree (at, id) WHERE (what = 'sign-in-failed'::text);
-
-CREATE INDEX access_log_of_staff ON access_log USING btree (at, id) WHERE (what = 'staff'::text);
+CREATE INDEX access_log_of_kind ON access_log USING btree (what, at, id);
 
 CREATE INDEX access_log_of_viewer ON access_log USING btree (viewer, at, id);
 
@@ -1196,6 +1194,8 @@ CREATE INDEX accounts_joined ON accounts USING btree (joined_to) WHERE (joined_t
 CREATE INDEX accounts_of_staff ON accounts USING btree (username) WHERE ((roles <> '{}'::text[]) OR (disabled_at IS NOT NULL));
 
 CREATE INDEX accounts_to_erase ON accounts USING btree (closed_at) WHERE ((closed_at IS NOT NULL) AND (erased_at IS NULL) AND (joined_to IS NULL));
+
+CREATE INDEX assurance_changes_by_method ON assurance_changes USING btree (method);
 
 CREATE INDEX changes_at ON changes USING btree (at);
 
@@ -1272,6 +1272,8 @@ CREATE INDEX ix_unsent_forms_subject ON unsent_forms USING btree (subject);
 CREATE INDEX ix_upstream_arrivals_expires_at ON upstream_arrivals USING btree (expires_at);
 
 CREATE INDEX ix_upstream_links_subject ON upstream_links USING btree (subject);
+
+CREATE INDEX ix_upstream_links_upstream ON upstream_links USING btree (upstream);
 
 CREATE INDEX ix_visits_family_id ON visits USING btree (family_id);
 

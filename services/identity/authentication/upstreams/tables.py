@@ -24,7 +24,7 @@ upstreams = Table(
 upstream_links = Table(
     "upstream_links",
     metadata,
-    Column("upstream", Text, ForeignKey("upstreams.name", ondelete="CASCADE"), primary_key=True),
+    Column("upstream", Text, ForeignKey("upstreams.name", ondelete="CASCADE"), primary_key=True, index=True),
     Column("their_subject", Text, primary_key=True),
     Column("subject", Text, ForeignKey("accounts.subject"), nullable=False, index=True),
     Column("linked_at", Moment, nullable=False),

@@ -82,9 +82,8 @@ def list_changes(
     person, author = identity_tables.accounts.alias("person"), identity_tables.accounts.alias("hand")
     joined = entries.outerjoin(person, person.c.subject == entries.c.account)
     joined = joined.outerjoin(author, author.c.subject == entries.c.viewer)
-    # write the condition exactly as in the index, because otherwise PostgreSQL does not use the index
     found = select(*_ENTRY, person.c.username, author.c.username.label("by")).select_from(joined)
-    found = found.where(entries.c.what == text(f"'{what}'"))
+    found = found.where(entries.c.what == what)
     if before is not None:
         found = found.where(tuple_(entries.c.at, entries.c.id) < before)
     return list(session.execute(found.order_by(entries.c.at.desc(), entries.c.id.desc()).limit(limit)))

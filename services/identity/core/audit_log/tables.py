@@ -34,9 +34,8 @@ entries = Table(
     Index("access_log_of_viewer", "viewer", "at", "id"),
     Index("access_log_of_case", "number", "at", "id", postgresql_where=text("number IS NOT NULL")),
     Index("access_log_by_time", "at", "id"),
-    Index("access_log_of_failures", "at", "id", postgresql_where=text("what = 'sign-in-failed'")),
-    Index("access_log_of_staff", "at", "id", postgresql_where=text("what = 'staff'")),
-    Index("access_log_of_counters", "at", "id", postgresql_where=text("what = 'account'")),
+    Index("access_log_of_kind", "what", "at", "id"),
+    Index("access_log_of_department", "department", "at", "id", postgresql_where=text("department IS NOT NULL")),
     Index("access_log_unsealed", "at", "id", postgresql_where=text("hash IS NULL")),
 )
 

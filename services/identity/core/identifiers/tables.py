@@ -53,4 +53,5 @@ assurance_changes = Table(
     Column("method", Text, nullable=False),  # `registry`, `counter` or `demo`
     Column("by", Text),  # the clerk's subject
     Column("at", Moment, nullable=False),
+    Index("assurance_changes_by_method", "method"),
 )
