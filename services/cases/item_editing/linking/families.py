@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final, cast
 
 from chassis.domain.responses.families import EFFECTS, Family, FamilyChanges, FamilyList, FamilyMember, MemberDetail
-from onehall.contracts.errors import SIGNER, ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.errors import SIGNER, ActionNotAllowed, InvalidInput
 from onehall.contracts.regions import is_competent
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.document_kinds import shipped
@@ -16,6 +16,7 @@ from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Effects, Links, ResultLink, normalize
 from services.cases.catalogue.record_types import load_types
 from services.cases.core.transaction import Transaction
+from services.cases.item_editing.linking.city_memo import CityMemo
 from services.cases.item_editing.linking.family_commands import FamilyDecision, list_without_holder, save_families
 from services.cases.item_editing.linking.family_rows import (
     FamilyRow,
@@ -28,12 +29,30 @@ from services.cases.item_editing.linking.family_rows import (
     load_services,
     name_type,
 )
-from services.cases.item_editing.linking.queries import decides_for_city, list_foreign_items, require_may_link
+from services.cases.item_editing.linking.queries import (
+    decides_for_city,
+    list_foreign_items,
+    pick_rows,
+    require_may_link,
+)
 from services.cases.item_editing.signing_exemptions import can_confirm_families
 from services.cases.rules.validation import field_error
 
 _FAMILIES_PER_PAGE: Final = 8
 _MAX_MEMBERS: Final = 40
+
+
+@dataclass(frozen=True, slots=True)
+class _Overview:
+    rows: list[FamilyRow]
+    outdated_services: int
+
+
+def _survey(services: list[Service], links: Links) -> _Overview:
+    return _Overview(list_family_rows(services, links), len(list_outdated_services(services, links)))
+
+
+_OF_CITY: Final = CityMemo(lambda session, links: _survey(load_services(session), links))
 
 
 def load_own_services(tx: Transaction) -> list[Service]:
@@ -44,13 +63,21 @@ def load_own_services(tx: Transaction) -> list[Service]:
     return [service for service in services if is_competent(tx.actor, service.department, service.region, service.code)]
 
 
+def _load_overview(tx: Transaction, links: Links) -> _Overview:
+    if decides_for_city(tx.actor):
+        return _OF_CITY.get(tx, links)
+    return _survey(load_own_services(tx), links)
+
+
 def list_families(tx: Transaction, state: str, q: str = "", page: int = 1) -> FamilyList:
-    services = load_own_services(tx)
+    require_may_link(tx.actor)
     links = store.load(tx.session)
-    rows = list_family_rows(services, links)
-    found = [
-        row for row in rows if normalize(q) in normalize("|".join([*row.first.written_names, name_type(row, links)]))
-    ]
+    overview = _load_overview(tx, links)
+    found = []
+    for row in overview.rows:
+        names = "|".join([*row.first.written_names, name_type(row, links)])
+        if normalize(q) in normalize(names):
+            found.append(row)
     families = group_rows([row for row in found if row.state == state])
     starts = range(0, len(families), _FAMILIES_PER_PAGE)
     page = max(1, min(page, len(starts)))
@@ -62,13 +89,14 @@ def list_families(tx: Transaction, state: str, q: str = "", page: int = 1) -> Fa
         "record_types": _name_record_types(tx),
         "page": page,
         "pages": len(starts),
-        "outdated": len(list_outdated_services(services, links)),
+        "outdated": overview.outdated_services,
     }
 
 
 def get_member(tx: Transaction, row_id: str) -> MemberDetail:
-    rows = _require_rows(tx, [row_id])
+    require_may_link(tx.actor)
     links = store.load(tx.session)
+    rows = pick_rows(_load_overview(tx, links).rows, [row_id])
     return {
         "family": _family_view(tx, rows, links),
         "types": {code: known.name for code, known in links.licence_types.items()},
@@ -138,16 +166,7 @@ def require_own_types(tx: Transaction, types: Collection[str], links: Links) -> 
 def _lock_rows(tx: Transaction, ids: Sequence[str]) -> list[FamilyRow]:
     require_may_link(tx.actor)
     catalogue_store.lock(tx.session)
-    return _require_rows(tx, ids)
-
-
-def _require_rows(tx: Transaction, ids: Sequence[str]) -> list[FamilyRow]:
-    """Raise `NotFound` also for a row that somebody has decided in the meantime."""
-    rows = {row.id: row for row in list_family_rows(load_own_services(tx), store.load(tx.session))}
-    for row_id in ids:
-        if row_id not in rows:
-            raise NotFound("link", row_id[:64])
-    return [rows[row_id] for row_id in ids]
+    return pick_rows(list_family_rows(load_own_services(tx), store.load(tx.session)), ids)
 
 
 def _name_record_types(tx: Transaction) -> dict[str, dict[str, str]]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Any, Final
 
 from sqlalchemy import text
@@ -97,7 +98,7 @@ class Service:
         return benefit != published and bool(benefit or published not in list_benefits())
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class FamilyRow:
     """The services of one name and department, in all regions."""
 
@@ -127,7 +128,7 @@ class FamilyRow:
         proposed = entry.form.result.get("once_per", "") if entry else ""
         return "" if proposed == "invoice" and not self.first.counts_invoices else str(proposed)
 
-    @property
+    @cached_property
     def id(self) -> str:
         first = self.first
         return short_hash(self.state, repr(self.link), self.new_type, first.department, first.name, *first.situations)

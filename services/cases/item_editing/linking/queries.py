@@ -3,21 +3,22 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Sequence
-from typing import Final, NamedTuple
-from weakref import WeakKeyDictionary
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Final
 
 from chassis.domain.responses.document_links import LinkDetail, LinkedService, LinkGroup, LinkList, LinkPart, LinkRow
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.regions import is_competent
-from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Links, normalize
-from services.cases.catalogue.store import get_revision
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access
-from services.cases.item_editing.linking.materials import Material, list_outdated_items, load_materials
+from services.cases.item_editing.linking.city_memo import CityMemo
+from services.cases.item_editing.linking.family_rows import FamilyRow
+from services.cases.item_editing.linking.materials import Material, load_materials
 from services.cases.item_editing.linking.rows import Row, list_rows
 from services.cases.rules.workflow.states import SUPERVISOR
 
@@ -28,13 +29,28 @@ _ROWS_PER_GROUP: Final = 100
 _SERVICES_IN_LIST: Final = 10
 
 
-class _Waiting(NamedTuple):
-    revision: int
-    links: Links
-    materials: int
+@dataclass(frozen=True, slots=True)
+class _Overview:
+    rows: list[Row]
+    outdated_items: int
+    waiting_materials: int
 
 
-_WAITING: Final[WeakKeyDictionary[Catalogue, _Waiting]] = WeakKeyDictionary()
+def _survey(materials: list[Material], links: Links) -> _Overview:
+    rows = list_rows(materials, links)
+    outdated = set()
+    waiting = 0
+    for row in sliced(rows):
+        for material in row.materials:
+            is_outdated = material.is_outdated(links)
+            if is_outdated:
+                outdated.add(material.service.item)
+            if is_outdated or row.state == "sure":
+                waiting += 1
+    return _Overview(rows, len(outdated), waiting)
+
+
+_OF_CITY: Final = CityMemo(lambda session, links: _survey(load_materials(session), links))
 
 
 def decides_for_city(actor: Actor) -> bool:
@@ -67,19 +83,30 @@ def load_own_materials(tx: Transaction) -> list[Material]:
     ]
 
 
+def _load_overview(tx: Transaction, links: Links) -> _Overview:
+    if decides_for_city(tx.actor):
+        return _OF_CITY.get(tx, links)
+    return _survey(load_own_materials(tx), links)
+
+
 def require_rows(tx: Transaction, ids: Sequence[str]) -> list[Row]:
+    return pick_rows(list_rows(load_own_materials(tx), store.load(tx.session)), ids)
+
+
+def pick_rows[Found: (Row, FamilyRow)](rows: Iterable[Found], ids: Sequence[str]) -> list[Found]:
     """Raise `NotFound` also for a row that somebody has decided in the meantime."""
-    rows = {row.id: row for row in list_rows(load_own_materials(tx), store.load(tx.session))}
+    by_id = {row.id: row for row in rows}
     for row_id in ids:
-        if row_id not in rows:
+        if row_id not in by_id:
             raise NotFound("link", row_id[:64])
-    return [rows[row_id] for row_id in ids]
+    return [by_id[row_id] for row_id in ids]
 
 
 def list_links(tx: Transaction, state: str, q: str = "", page: int = 1) -> LinkList:
-    materials = load_own_materials(tx)
+    require_may_link(tx.actor)
     links = store.load(tx.session)
-    found = [row for row in list_rows(materials, links) if normalize(q) in row.name]
+    overview = _load_overview(tx, links)
+    found = [row for row in overview.rows if normalize(q) in row.name]
     rows = [row for row in found if row.state == state]
     pages = _paginate_by_type(rows) if state == "sure" else _paginate(rows)
     page = max(1, min(page, len(pages)))
@@ -90,30 +117,20 @@ def list_links(tx: Transaction, state: str, q: str = "", page: int = 1) -> LinkL
         "types": _type_names(links),
         "page": page,
         "pages": len(pages),
-        "outdated": len(list_outdated_items(materials, links)),
+        "outdated": overview.outdated_items,
     }
 
 
 def get_link(tx: Transaction, row_id: str) -> LinkDetail:
-    (row,) = require_rows(tx, [row_id])
-    return {"row": _row_view(tx.actor, row, len(row.materials)), "types": _type_names(store.load(tx.session))}
+    require_may_link(tx.actor)
+    links = store.load(tx.session)
+    (row,) = pick_rows(_load_overview(tx, links).rows, [row_id])
+    return {"row": _row_view(tx.actor, row, len(row.materials)), "types": _type_names(links)}
 
 
 def count_waiting(tx: Transaction) -> int:
-    """Return how many materials have a sure proposal, or a link that is not published yet.
-
-    Operators see this whenever they begin, and it takes all sources. So it is counted again only after a change.
-    """
-    # The revision is read first, so that a publication during the count is counted again next time.
-    revision = get_revision(tx.session)
-    links = store.load(tx.session)
-    known = _WAITING.get(tx.catalogue)
-    if known is not None and known.revision == revision and known.links == links:
-        return known.materials
-    rows = list_rows(load_materials(tx.session), links)
-    count = sum(row.state == "sure" or material.is_outdated(links) for row in rows for material in row.materials)
-    _WAITING[tx.catalogue] = _Waiting(revision, links, count)
-    return count
+    """Return how many materials have a sure proposal, or a link that is not published yet."""
+    return _OF_CITY.get(tx, store.load(tx.session)).waiting_materials
 
 
 def _paginate(rows: list[Row]) -> list[dict[str, list[Row]]]:

@@ -432,3 +432,19 @@ def test_waiting_materials_are_counted_again_only_after_a_change(city):
     assert count() == (waiting, True)
     commands.publish_all(city.database)
     assert count() == (waiting - 2, True)
+
+
+@pytest.mark.parametrize(("method", "state"), [("list_document_links", "sure"), ("list_families", "proposed")])
+def test_an_operators_list_reads_the_sources_again_only_after_a_change(city, method, state):
+    def reads_sources(query=""):
+        with counting(city.database) as statements:
+            city.call(method, state, query, actor=OPERATOR)
+        return any("json_to_record(source)" in statement for statement in statements)
+
+    reads_sources()
+    assert not reads_sources("许可")
+    city.call("confirm_document_links", [city.row("sure", "营业执照")], actor=OPERATOR)
+    assert reads_sources()
+    assert not reads_sources()
+    commands.publish_all(city.database)
+    assert reads_sources()
