@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-import json
+import asyncio
+import time
+from concurrent.futures import ThreadPoolExecutor
 from io import BytesIO
-from typing import IO, Final
+from typing import Final
 
 import segno
-
-from chassis.formats import sandbox_runner
 
 BACKGROUND: Final = "#fff"
 """The colour around the dark parts. It belongs to the code itself: a phone in dark mode darkens the page behind it,
 and then no scanner could read the code."""
+
+# With a second thread, two prints would fill each other's pauses.
+_POOL: Final = ThreadPoolExecutor(1, thread_name_prefix="qr-codes")
 
 
 def inline_svg(url: str) -> str:
@@ -23,15 +26,19 @@ def inline_svg(url: str) -> str:
 
 
 async def make_inline_svgs(urls: list[str]) -> list[str]:
-    """Return many codes. A subprocess computes them, because a thread would hold the interpreter's lock for seconds."""
-    if not urls:
-        return []
-    made = await sandbox_runner.call(_dump_svgs, lambda: BytesIO(json.dumps(urls).encode()))
-    return list(json.loads(made or b"[]"))
+    """Return many codes, without holding up other requests."""
+    return await asyncio.get_running_loop().run_in_executor(_POOL, _make_with_pauses, urls)
 
 
-def _dump_svgs(file: IO[bytes]) -> bytes:
-    return json.dumps([inline_svg(url) for url in json.load(file)]).encode()
+def _make_with_pauses(urls: list[str]) -> list[str]:
+    """A code holds the interpreter's lock for some milliseconds, so others get as long after each. A subprocess would
+    take as long to start as thirty codes."""
+    svgs = []
+    for url in urls:
+        begun = time.thread_time()
+        svgs.append(inline_svg(url))
+        time.sleep(time.thread_time() - begun)
+    return svgs
 
 
 def svg_file(url: str) -> bytes:
