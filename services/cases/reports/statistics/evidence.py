@@ -22,14 +22,6 @@ from services.cases.documents.evidence.views import document_kind_name
 
 MAX_ROWS: Final = 200
 
-_COUNTS: Final = """
-    count(*) AS asked,
-    count(*) FILTER (WHERE answered_at IS NOT NULL AND NOT was_late) AS in_time,
-    count(*) FILTER (WHERE was_late) AS late,
-    count(*) FILTER (WHERE was_late AND answered_at IS NULL) AS unanswered,
-    count(*) FILTER (WHERE status = 'asked') AS waiting,
-    percentile_disc(0.5) WITHIN GROUP (ORDER BY answered_at - asked_at) AS median
-"""
 _OF: Final = {
     "department": " AND source = ANY (CAST(:stored AS text[])) AND responsible = :department",
     "item": " AND item = :item",
@@ -49,14 +41,31 @@ _RESPONSIBLE: Final = f"""
         ) AS period LEFT JOIN cases ON cases.number = evidence.number
     ) ELSE source END
 """  # noqa: S608
-# evidence with an `origin` came from a certificate or an earlier response, so no source was asked
+# Evidence with an `origin` came from a certificate or an earlier response, so no source was asked. A median in the
+# first step would make PostgreSQL sort all rows by source and paper, which takes longer than all the rest.
 _STATISTICS: Final = """
-    SELECT responsible AS source, paper, GROUPING(responsible) = 1 AS is_total, {counts}
-    FROM evidence, LATERAL (SELECT {responsible} AS responsible) AS found
-    WHERE asked_at >= :since AND asked_at < :until AND origin IS NULL{of}
-    GROUP BY GROUPING SETS ((), (responsible, paper))
+    WITH papers AS MATERIALIZED (
+        SELECT responsible AS source, paper, count(*) AS asked,
+            count(*) FILTER (WHERE answered_at IS NOT NULL AND NOT was_late) AS in_time,
+            count(*) FILTER (WHERE was_late) AS late,
+            count(*) FILTER (WHERE was_late AND answered_at IS NULL) AS unanswered,
+            count(*) FILTER (WHERE status = 'asked') AS waiting,
+            array_agg(CAST(date_part('epoch', answered_at - asked_at) AS bigint)) AS durations
+        FROM evidence, LATERAL (SELECT {responsible} AS responsible) AS found
+        WHERE asked_at >= :since AND asked_at < :until AND origin IS NULL{of}
+        GROUP BY responsible, paper
+    )
+    SELECT true AS is_total, NULL AS source, NULL AS paper, sum(asked) AS asked, sum(in_time) AS in_time,
+        sum(late) AS late, sum(unanswered) AS unanswered, sum(waiting) AS waiting,
+        (SELECT {median} FROM (SELECT unnest(durations) AS seconds FROM papers) AS answers) AS median_seconds
+    FROM papers
+    UNION ALL
+    SELECT false, source, paper, asked, in_time, late, unanswered, waiting,
+        (SELECT {median} FROM (SELECT unnest(durations) AS seconds) AS answers)
+    FROM papers
     ORDER BY is_total DESC, late DESC, asked DESC, source, paper LIMIT :most
 """
+_MEDIAN: Final = "percentile_disc(0.5) WITHIN GROUP (ORDER BY seconds)"
 
 
 def statistics_of(tx: Transaction, values: Mapping[str, Any]) -> dict[str, Any]:
@@ -68,11 +77,13 @@ def statistics_of(tx: Transaction, values: Mapping[str, Any]) -> dict[str, Any]:
     """
     conditions = "".join(condition for name, condition in _OF.items() if values[name] is not None)
     months = {"since": start_of(values["since"]), "until": _end_of(values["until"]), "most": MAX_ROWS + 1}
-    statement = text(_STATISTICS.format(counts=_COUNTS, responsible=_RESPONSIBLE, of=conditions))
     history = HandoverHistory(
         period for period in handovers.load_history(tx.session).periods if not period.handover.item
     )
     closed = sorted({period.handover.department for period in history.periods})
+    # With the expression, PostgreSQL expects a group for each row, and sorts them.
+    responsible = _RESPONSIBLE if closed else "source"
+    statement = text(_STATISTICS.format(median=_MEDIAN, responsible=responsible, of=conditions))
     inherited = {
         "closed": closed,
         "stored": [values["department"], *closed],
@@ -105,9 +116,9 @@ def _map_sources(history: HandoverHistory) -> dict[str, str]:
 
 
 def _counts(row: Row[Any]) -> dict[str, Any]:
-    counted = {name: getattr(row, name) for name in ("asked", "in_time", "late", "unanswered", "waiting")}
-    median: timedelta | None = row.median
-    return counted | {"median_seconds": None if median is None else round(median.total_seconds())}
+    # the sums of the total are null without any request
+    counted = {name: int(getattr(row, name) or 0) for name in ("asked", "in_time", "late", "unanswered", "waiting")}
+    return counted | {"median_seconds": row.median_seconds}
 
 
 def _end_of(month: date) -> datetime:
