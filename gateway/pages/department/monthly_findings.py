@@ -18,7 +18,7 @@ from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.rpc.calls import InternalError
 from gateway.rpc.methods import cases, rating
-from gateway.usecases.monthly_findings import DESCRIPTION, Finding, list_findings, top_findings
+from gateway.usecases.monthly_findings import DESCRIPTION, MAX_SHOWN, Finding, list_findings, top_findings
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 from gateway.web.problems import describe_error
@@ -38,10 +38,10 @@ async def show_findings(
     """Show the findings of a month, by default of the last complete one. Operators may choose a department."""
     error_text = ""
     try:
-        found, topics = await _load(page, month or None, department or None)
+        found, topics = await _load(page, month or None, department or None, MAX_SHOWN)
     except InvalidInput as error:
         error_text = describe_error(error.faults[0], page.translate)
-        found, topics = await _load(page, None, department or None)
+        found, topics = await _load(page, None, department or None, MAX_SHOWN)
     shown = found["month"]
     findings = top_findings(_findings(page, found, topics))
     next_one, now = add_months(shown, 1), datetime.fromisoformat(found["as_of"]).astimezone(page.state.zone)
@@ -109,10 +109,12 @@ def _findings(page: Page, found: dict[str, Any], topics: dict[str, Any] | None) 
     return list_findings(found, topics, page.translate, may_read=not page.actor.has_role("operator"))
 
 
-async def _load(page: Page, month: str | None, department: str | None) -> tuple[dict[str, Any], dict[str, Any] | None]:
+async def _load(
+    page: Page, month: str | None, department: str | None, max_shown: int | None = None
+) -> tuple[dict[str, Any], dict[str, Any] | None]:
     """Call both services concurrently. Without a response from `rating`, the page shows what `cases` has found."""
     found, topics = await asyncio.gather(
-        page.call(cases.get_findings, month, department), _get_topics(page, month, department)
+        page.call(cases.get_findings, month, department, max_shown), _get_topics(page, month, department)
     )
     return found, topics
 

@@ -27,7 +27,9 @@ OPERATOR: Final = "operator"
 _ACTION: Final = "get_findings"
 
 
-def get_findings(tx: Transaction, month: object = None, department: object = None) -> dict[str, Any]:
+def get_findings(
+    tx: Transaction, month: object = None, department: object = None, max_shown: int | None = None
+) -> dict[str, Any]:
     """Return what went wrong in a month with ten cases or more, most cases first.
 
     `month` is one such as `2026-11`; the default is the last whole month. `found` is the name of a finding for lists of
@@ -35,13 +37,13 @@ def get_findings(tx: Transaction, month: object = None, department: object = Non
     cases that were filed before and after the item's last new version. `filed` counts all filings of the item in the
     month, and `outcomes` the finding's cases by their decision, their status or `open`. Supervisors get the findings of
     their department, or of their region if they work at its hall. Raise `NotPermitted` for anybody but supervisors and
-    operators.
+    operators. A caller that shows only the `max_shown` largest findings gets no `outcomes` for the others.
     """
     whose = _department(tx.actor, require_text(department, "/department", 64))
     first_day = read_month(month, "/month") or after(day_of(tx.now).replace(day=1), -1)
     region = region_for(tx.actor, None, _ACTION)
     scope = totals.Scope(whose, significant(region) if region else None)
-    findings = totals.load_findings(tx.session, scope, first_day, totals.MAX_OUTCOMES)
+    findings = totals.load_findings(tx.session, scope, first_day, totals.MAX_OUTCOMES, max_shown=max_shown)
     return {
         "month": f"{first_day:%Y-%m}",
         "department": whose,

@@ -59,7 +59,9 @@ _FINDINGS: Final = """
             array_agg(DISTINCT department) AS departments
         FROM finding_figures WHERE month = :month AND item IN (SELECT item FROM found){scope} GROUP BY item
     )
-    SELECT found.*, newest.published_at, shares.*, coalesce(filings.filed, 0) AS filed, (
+    SELECT found.*, newest.published_at, shares.*, coalesce(filings.filed, 0) AS filed, CASE WHEN row_number() OVER (
+        PARTITION BY kind = 'counter' ORDER BY found.count DESC, item, kind, what, responsible
+    ) <= :max_shown THEN (
         SELECT jsonb_object_agg(outcome, count) FROM (
             SELECT CASE WHEN status = ANY (CAST(:open AS text[])) THEN 'open' ELSE coalesce(decision, status) END
                 AS outcome, count(*)
@@ -69,7 +71,7 @@ _FINDINGS: Final = """
                 ORDER BY number DESC LIMIT {max_outcomes}
             )) GROUP BY 1
         ) AS by_outcome
-    ) AS outcomes
+    ) END AS outcomes
     FROM found JOIN filings USING (item) LEFT JOIN newest USING (item) CROSS JOIN LATERAL (
         SELECT sum(count) FILTER (WHERE is_found AND NOT is_after) AS found_before,
             sum(count) FILTER (WHERE is_filing AND NOT is_after) AS filed_before,
@@ -82,10 +84,12 @@ _FINDINGS: Final = """
         ) AS theirs
     ) AS shares ORDER BY found.count DESC, item, kind, what, responsible
 """
-# without any case in a month, there is nothing to compare with. That is not the same as a month without findings
+# without any case in a month, there is nothing to compare with. That is not the same as a month without findings.
+# `EXISTS` would read the table from its oldest month on
 _NUMBER: Final = """
-    CASE WHEN EXISTS (SELECT FROM finding_figures WHERE month = :{month} AND count > 0{scope})
-    THEN sum({month})::integer END
+    CASE WHEN (
+        SELECT min(month) FROM finding_figures WHERE month BETWEEN :{month} AND :{month} AND count > 0{scope}
+    ) IS NOT NULL THEN sum({month})::integer END
 """
 
 
@@ -105,10 +109,18 @@ class Scope(NamedTuple):
 
 
 def load_findings(
-    session: Session, scope: Scope, month: date, max_outcomes: int, *, by_department: bool = False
+    session: Session,
+    scope: Scope,
+    month: date,
+    max_outcomes: int,
+    *,
+    max_shown: int | None = None,
+    by_department: bool = False,
 ) -> list[Row[Any]]:
     """Load what went wrong with at least `MIN_CASES` cases in a month, most cases first. `month_before` and
     `year_before` are None if there were no cases at all then.
+
+    Outcomes are read only for the `max_shown` largest findings about counters, and for as many of the others.
 
     `by_department` keeps the cases of each department apart, and names it in `responsible`. Versions are then not
     compared, which takes the totals of a whole year. `only_region` is None if the cases are of several regions.
@@ -121,6 +133,7 @@ def load_findings(
         **moments,
         "smallest": MIN_CASES,
         "most": MAX_FINDINGS,
+        "max_shown": max_shown or MAX_FINDINGS,
         "largest": LARGEST_OF_KIND,
         "open": list(OPEN),
         **scope._asdict(),

@@ -5,7 +5,7 @@ import random
 import uuid
 from collections import defaultdict
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from urllib.parse import parse_qsl, urlsplit
 
 import pytest
@@ -202,6 +202,27 @@ def test_counter_findings_leave_room_for_other_findings(office):
 def ask(office, number, at, *documents, reason=None, **more):
     missing = [{"document": code} | ({"reason": reason} if reason else {}) for code in documents]
     office.act(number, "request_correction", at, note="please", details={"missing": missing, **more})
+
+
+def test_outcomes_are_read_only_for_the_findings_that_are_shown(office):
+    for _ in range(10):
+        office.file(channel="hall")
+    office.count()
+    office.session.execute(
+        text(
+            "INSERT INTO finding_figures (department, month, kind, item, what, region, version, days, has_ended, count)"
+            " VALUES (:department, '2026-03-01', :kind, 'larger', '', '511602', 1, 0, true, 50)"
+        ),
+        [{"department": office.name, "kind": kind} for kind in ("counter", "slow")],
+    )
+
+    def list_outcomes(max_shown):
+        scope = totals.Scope(office.name, None)
+        rows = totals.load_findings(office.session, scope, date(2026, 3, 1), 500, max_shown=max_shown)
+        return [row.outcomes for row in rows if row.item != "larger"]
+
+    assert list_outcomes(1) == [None]
+    assert list_outcomes(2) == list_outcomes(None) == [{"open": 10}]
 
 
 def test_outcomes_are_those_of_today_and_of_the_newest_cases(office, monkeypatch):

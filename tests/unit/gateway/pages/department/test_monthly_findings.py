@@ -84,7 +84,8 @@ def test_top_three_findings_are_ranked_by_people_affected_across_sources() -> No
     page = gateway.get("/work/mend").text
     assert headings(page) == ["加快“审核居住情况”", "说清“申请人照片”怎样才合格", "解决“停车”的问题"]
     assert re.findall(r"<strong>(\d+)</strong>", page) == ["31", "14", "12"]
-    assert rpc.of("cases.get_findings") == rpc.of("rating.get_said") == [(None, None)]
+    assert rpc.of("cases.get_findings") == [(None, None, 3)]
+    assert rpc.of("rating.get_said") == [(None, None)]
 
 
 def test_each_leads_to_the_very_cases_and_texts_and_to_what_can_be_changed() -> None:
@@ -173,7 +174,8 @@ def test_page_degrades_with_a_notice_if_rating_is_down(found: Any, expected: str
 def test_operators_see_numbers_and_no_texts() -> None:
     rpc, gateway = opened(**OPERATOR)
     page = gateway.get("/work/mend?department=civil-affairs").text
-    assert rpc.of("cases.get_findings") == rpc.of("rating.get_said") == [(None, "civil-affairs")]
+    assert rpc.of("cases.get_findings") == [(None, "civil-affairs", 3)]
+    assert rpc.of("rating.get_said") == [(None, "civil-affairs")]
     assert headings(page)[2] == "解决“停车”的问题"
     # they may only download lists of cases, and a list on a page has their own ones
     assert 'href="/cases/export?found=2026-11.slow.residence-permit.decide.staff&amp;department=civil-affairs"' in page
@@ -192,7 +194,7 @@ def test_month_navigation_stops_before_the_current_month() -> None:
 
 
 def test_invalid_month_returns_422_and_shows_the_last_month() -> None:
-    def get_findings(month: Any, _: Any) -> Any:
+    def get_findings(month: Any, *_: Any) -> Any:
         if month:
             raise InvalidInput([Fault(pointer="/month", rule="format", value="month")])
         return FOUND
