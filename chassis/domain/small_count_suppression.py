@@ -142,11 +142,17 @@ class Suppression:
 def _round_range(low: Fraction, high: Fraction, digits: int) -> Share:
     """Return one number if every share in the range is rounded to it. But some ratings must not read as none."""
     for places in range(digits, 1, -1):
-        number = round(low, places)
-        if number == round(high, places) and 0 < number < 1:
-            return Share(float(number))
+        scale = 10**places
+        number = round(_multiply(low, scale))
+        if number == round(_multiply(high, scale)) and 0 < number < scale:
+            return Share(number / scale)
     scale = 10**digits
-    return Share(floor(low * scale) / scale, AT_LEAST, ceil(high * scale) / scale)
+    return Share(floor(_multiply(low, scale)) / scale, AT_LEAST, ceil(_multiply(high, scale)) / scale)
+
+
+def _multiply(share: Fraction, scale: int) -> float:
+    """One division of integers gives wholes and halves exactly, so the result rounds as the slower `Fraction` would."""
+    return share.numerator * scale / share.denominator
 
 
 def _mean(counts: Mapping[int, int]) -> float:

@@ -71,6 +71,7 @@ TABLES: Final[Tables] = {
     "city_copy": NotPersonal(),
     "converted_tables": NotPersonal(),
     "encryption_keys": NotPersonal(),
+    "figure_totals": NotPersonal(),
     "figures": NotPersonal(),
     "matter_staff": NotPersonal(staff="subject"),
     "next_figures": NotPersonal(),

@@ -219,18 +219,33 @@ CREATE FUNCTION update_decision_totals() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
                 CASE TG_OP
-                    WHEN 'INSERT' THEN INSERT INTO decision_totals AS known (department, month, region, days, kept, count)
-            SELECT coalesce(department, ''), month, region, days, kept, sum(count) FROM (SELECT department, region, days, kept, month AS month, count AS count FROM added) AS changes
-            GROUP BY month, region, days, kept, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, days, kept
-            ON CONFLICT (department, month, region, days, kept) DO UPDATE SET count = known.count + excluded.count;
-                    WHEN 'UPDATE' THEN INSERT INTO decision_totals AS known (department, month, region, days, kept, count)
-            SELECT coalesce(department, ''), month, region, days, kept, sum(count) FROM (SELECT department, region, days, kept, month AS month, count AS count FROM added UNION ALL SELECT department, region, days, kept, month AS month, -count AS count FROM removed) AS changes
-            GROUP BY month, region, days, kept, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, days, kept
-            ON CONFLICT (department, month, region, days, kept) DO UPDATE SET count = known.count + excluded.count;
-                    ELSE INSERT INTO decision_totals AS known (department, month, region, days, kept, count)
-            SELECT coalesce(department, ''), month, region, days, kept, sum(count) FROM (SELECT department, region, days, kept, month AS month, -count AS count FROM removed) AS changes
-            GROUP BY month, region, days, kept, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, days, kept
-            ON CONFLICT (department, month, region, days, kept) DO UPDATE SET count = known.count + excluded.count;
+                    WHEN 'INSERT' THEN 
+            INSERT INTO decision_totals AS known (department, month, region, days, kept, count)
+            SELECT coalesce(department, ''), month, region, days, kept, sum(count)
+            FROM (SELECT department, region, days, kept, month AS month, 1 * count AS count FROM added) AS changes
+            GROUP BY month, region, days, kept, ROLLUP (department)
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region, days, kept
+            ON CONFLICT (department, month, region, days, kept) DO UPDATE SET count = known.count + excluded.count
+        ;
+                    WHEN 'UPDATE' THEN 
+            INSERT INTO decision_totals AS known (department, month, region, days, kept, count)
+            SELECT coalesce(department, ''), month, region, days, kept, sum(count)
+            FROM (SELECT department, region, days, kept, month AS month, 1 * count AS count FROM added UNION ALL SELECT department, region, days, kept, month AS month, -1 * count AS count FROM removed) AS changes
+            GROUP BY month, region, days, kept, ROLLUP (department)
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region, days, kept
+            ON CONFLICT (department, month, region, days, kept) DO UPDATE SET count = known.count + excluded.count
+        ;
+                    ELSE 
+            INSERT INTO decision_totals AS known (department, month, region, days, kept, count)
+            SELECT coalesce(department, ''), month, region, days, kept, sum(count)
+            FROM (SELECT department, region, days, kept, month AS month, -1 * count AS count FROM removed) AS changes
+            GROUP BY month, region, days, kept, ROLLUP (department)
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region, days, kept
+            ON CONFLICT (department, month, region, days, kept) DO UPDATE SET count = known.count + excluded.count
+        ;
                 END CASE;
                 RETURN NULL;
             END $$;
@@ -239,18 +254,33 @@ CREATE FUNCTION update_document_totals() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
                 CASE TG_OP
-                    WHEN 'INSERT' THEN INSERT INTO document_totals AS known (department, month, region, outcome, count)
-            SELECT coalesce(department, ''), month, region, outcome, sum(count) FROM (SELECT department, region, outcome, month AS month, count AS count FROM added) AS changes
-            GROUP BY month, region, outcome, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, outcome
-            ON CONFLICT (department, month, region, outcome) DO UPDATE SET count = known.count + excluded.count;
-                    WHEN 'UPDATE' THEN INSERT INTO document_totals AS known (department, month, region, outcome, count)
-            SELECT coalesce(department, ''), month, region, outcome, sum(count) FROM (SELECT department, region, outcome, month AS month, count AS count FROM added UNION ALL SELECT department, region, outcome, month AS month, -count AS count FROM removed) AS changes
-            GROUP BY month, region, outcome, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, outcome
-            ON CONFLICT (department, month, region, outcome) DO UPDATE SET count = known.count + excluded.count;
-                    ELSE INSERT INTO document_totals AS known (department, month, region, outcome, count)
-            SELECT coalesce(department, ''), month, region, outcome, sum(count) FROM (SELECT department, region, outcome, month AS month, -count AS count FROM removed) AS changes
-            GROUP BY month, region, outcome, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, outcome
-            ON CONFLICT (department, month, region, outcome) DO UPDATE SET count = known.count + excluded.count;
+                    WHEN 'INSERT' THEN 
+            INSERT INTO document_totals AS known (department, month, region, outcome, count)
+            SELECT coalesce(department, ''), month, region, outcome, sum(count)
+            FROM (SELECT department, region, outcome, month AS month, 1 * count AS count FROM added) AS changes
+            GROUP BY month, region, outcome, ROLLUP (department)
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region, outcome
+            ON CONFLICT (department, month, region, outcome) DO UPDATE SET count = known.count + excluded.count
+        ;
+                    WHEN 'UPDATE' THEN 
+            INSERT INTO document_totals AS known (department, month, region, outcome, count)
+            SELECT coalesce(department, ''), month, region, outcome, sum(count)
+            FROM (SELECT department, region, outcome, month AS month, 1 * count AS count FROM added UNION ALL SELECT department, region, outcome, month AS month, -1 * count AS count FROM removed) AS changes
+            GROUP BY month, region, outcome, ROLLUP (department)
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region, outcome
+            ON CONFLICT (department, month, region, outcome) DO UPDATE SET count = known.count + excluded.count
+        ;
+                    ELSE 
+            INSERT INTO document_totals AS known (department, month, region, outcome, count)
+            SELECT coalesce(department, ''), month, region, outcome, sum(count)
+            FROM (SELECT department, region, outcome, month AS month, -1 * count AS count FROM removed) AS changes
+            GROUP BY month, region, outcome, ROLLUP (department)
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region, outcome
+            ON CONFLICT (department, month, region, outcome) DO UPDATE SET count = known.count + excluded.count
+        ;
                 END CASE;
                 RETURN NULL;
             END $$;
@@ -259,18 +289,33 @@ CREATE FUNCTION update_event_totals() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
                 CASE TG_OP
-                    WHEN 'INSERT' THEN INSERT INTO event_totals AS known (department, month, region, event, channel, count)
-            SELECT coalesce(department, ''), month, region, event, channel, sum(count) FROM (SELECT department, region, event, channel, month AS month, count AS count FROM added) AS changes
-            GROUP BY month, region, event, channel, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, event, channel
-            ON CONFLICT (department, month, region, event, channel) DO UPDATE SET count = known.count + excluded.count;
-                    WHEN 'UPDATE' THEN INSERT INTO event_totals AS known (department, month, region, event, channel, count)
-            SELECT coalesce(department, ''), month, region, event, channel, sum(count) FROM (SELECT department, region, event, channel, month AS month, count AS count FROM added UNION ALL SELECT department, region, event, channel, month AS month, -count AS count FROM removed) AS changes
-            GROUP BY month, region, event, channel, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, event, channel
-            ON CONFLICT (department, month, region, event, channel) DO UPDATE SET count = known.count + excluded.count;
-                    ELSE INSERT INTO event_totals AS known (department, month, region, event, channel, count)
-            SELECT coalesce(department, ''), month, region, event, channel, sum(count) FROM (SELECT department, region, event, channel, month AS month, -count AS count FROM removed) AS changes
-            GROUP BY month, region, event, channel, ROLLUP (department) HAVING sum(count) <> 0 ORDER BY 1, month, region, event, channel
-            ON CONFLICT (department, month, region, event, channel) DO UPDATE SET count = known.count + excluded.count;
+                    WHEN 'INSERT' THEN 
+            INSERT INTO event_totals AS known (department, month, region, event, channel, count)
+            SELECT coalesce(department, ''), month, region, event, channel, sum(count)
+            FROM (SELECT department, region, event, channel, month AS month, 1 * count AS count FROM added) AS changes
+            GROUP BY month, region, event, channel, ROLLUP (department)
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region, event, channel
+            ON CONFLICT (department, month, region, event, channel) DO UPDATE SET count = known.count + excluded.count
+        ;
+                    WHEN 'UPDATE' THEN 
+            INSERT INTO event_totals AS known (department, month, region, event, channel, count)
+            SELECT coalesce(department, ''), month, region, event, channel, sum(count)
+            FROM (SELECT department, region, event, channel, month AS month, 1 * count AS count FROM added UNION ALL SELECT department, region, event, channel, month AS month, -1 * count AS count FROM removed) AS changes
+            GROUP BY month, region, event, channel, ROLLUP (department)
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region, event, channel
+            ON CONFLICT (department, month, region, event, channel) DO UPDATE SET count = known.count + excluded.count
+        ;
+                    ELSE 
+            INSERT INTO event_totals AS known (department, month, region, event, channel, count)
+            SELECT coalesce(department, ''), month, region, event, channel, sum(count)
+            FROM (SELECT department, region, event, channel, month AS month, -1 * count AS count FROM removed) AS changes
+            GROUP BY month, region, event, channel, ROLLUP (department)
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region, event, channel
+            ON CONFLICT (department, month, region, event, channel) DO UPDATE SET count = known.count + excluded.count
+        ;
                 END CASE;
                 RETURN NULL;
             END $$;
@@ -279,18 +324,33 @@ CREATE FUNCTION update_external_totals() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
                 CASE TG_OP
-                    WHEN 'INSERT' THEN INSERT INTO external_totals AS known (department, month, region, count)
-            SELECT coalesce(department, ''), month, region, sum(count) FROM (SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, 1 AS count FROM added) AS changes
-            GROUP BY month, region, department HAVING sum(count) <> 0 ORDER BY 1, month, region
-            ON CONFLICT (department, month, region) DO UPDATE SET count = known.count + excluded.count;
-                    WHEN 'UPDATE' THEN INSERT INTO external_totals AS known (department, month, region, count)
-            SELECT coalesce(department, ''), month, region, sum(count) FROM (SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, 1 AS count FROM added UNION ALL SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, -1 AS count FROM removed) AS changes
-            GROUP BY month, region, department HAVING sum(count) <> 0 ORDER BY 1, month, region
-            ON CONFLICT (department, month, region) DO UPDATE SET count = known.count + excluded.count;
-                    ELSE INSERT INTO external_totals AS known (department, month, region, count)
-            SELECT coalesce(department, ''), month, region, sum(count) FROM (SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, -1 AS count FROM removed) AS changes
-            GROUP BY month, region, department HAVING sum(count) <> 0 ORDER BY 1, month, region
-            ON CONFLICT (department, month, region) DO UPDATE SET count = known.count + excluded.count;
+                    WHEN 'INSERT' THEN 
+            INSERT INTO external_totals AS known (department, month, region, count)
+            SELECT coalesce(department, ''), month, region, sum(count)
+            FROM (SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, 1 * 1 AS count FROM added) AS changes
+            GROUP BY month, region, department
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region
+            ON CONFLICT (department, month, region) DO UPDATE SET count = known.count + excluded.count
+        ;
+                    WHEN 'UPDATE' THEN 
+            INSERT INTO external_totals AS known (department, month, region, count)
+            SELECT coalesce(department, ''), month, region, sum(count)
+            FROM (SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, 1 * 1 AS count FROM added UNION ALL SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, -1 * 1 AS count FROM removed) AS changes
+            GROUP BY month, region, department
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region
+            ON CONFLICT (department, month, region) DO UPDATE SET count = known.count + excluded.count
+        ;
+                    ELSE 
+            INSERT INTO external_totals AS known (department, month, region, count)
+            SELECT coalesce(department, ''), month, region, sum(count)
+            FROM (SELECT department, region, CAST(date_trunc('month', submitted_at AT TIME ZONE 'Asia/Shanghai') AS date) AS month, -1 * 1 AS count FROM removed) AS changes
+            GROUP BY month, region, department
+            HAVING sum(count) <> 0
+            ORDER BY 1, month, region
+            ON CONFLICT (department, month, region) DO UPDATE SET count = known.count + excluded.count
+        ;
                 END CASE;
                 RETURN NULL;
             END $$;

@@ -5,9 +5,8 @@ from __future__ import annotations
 from datetime import date
 from typing import Final
 
-from sqlalchemy import text
-
 from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from chassis.domain.responses.records import ClerkEnquiryReport, RecordComparison, RecordCounts
 from chassis.domain.working_days import add_months, day_of, start_of
 from onehall.contracts.errors import NotPermitted
@@ -17,13 +16,14 @@ from services.cases.documents.records import counts
 from services.cases.reports.statistics.params import read_month
 
 _CITY_DIGITS: Final = 4
-_SUMS = text(
+_SUMS: Final = Prepared(
+    "sum_record_enquiries",
     """
     SELECT hour >= :current AS is_current, sum(enquiries) AS enquiries, sum(provided) AS provided,
         sum(failed) AS failed, sum(proofs) AS proofs
     FROM record_counts JOIN registries ON name = registry
     WHERE hour >= :previous AND hour < :next AND coalesce(starts_with(region, :area), :is_whole_city) GROUP BY 1
-    """
+    """,
 )
 
 
@@ -36,7 +36,7 @@ def compare_months(session: Session, month: date, area: str) -> RecordComparison
         "area": area,
         "is_whole_city": len(area) <= _CITY_DIGITS,
     }
-    rows = session.execute(_SUMS, values).all()
+    rows = _SUMS.execute(session, values).all()
     if not rows:
         return None
     nothing = RecordCounts(enquiries=0, provided=0, failed=0, proofs=0)

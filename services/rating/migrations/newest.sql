@@ -167,6 +167,30 @@ CREATE FUNCTION notify_outbox() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify('outbox', ''); RETURN NULL; END $$;
 
+CREATE FUNCTION update_figure_totals() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+            CASE TG_OP
+                WHEN 'INSERT' THEN INSERT INTO figure_totals AS known (month, department, region, item, hall, served, score_1, score_2, score_3, score_4, score_5, opened, answered, unfounded, settled, in_time, satisfied, dissatisfied, silent)
+        SELECT month, department, region, item, hall, sum(served), sum(score_1), sum(score_2), sum(score_3), sum(score_4), sum(score_5), sum(opened), sum(answered), sum(unfounded), sum(settled), sum(in_time), sum(satisfied), sum(dissatisfied), sum(silent) FROM (SELECT month, department, region, CASE item WHEN '' THEN '' ELSE '-' END AS item,
+        CASE hall WHEN '-' THEN '-' ELSE '' END AS hall, 1 * served AS served, 1 * score_1 AS score_1, 1 * score_2 AS score_2, 1 * score_3 AS score_3, 1 * score_4 AS score_4, 1 * score_5 AS score_5, 1 * opened AS opened, 1 * answered AS answered, 1 * unfounded AS unfounded, 1 * settled AS settled, 1 * in_time AS in_time, 1 * satisfied AS satisfied, 1 * dissatisfied AS dissatisfied, 1 * silent AS silent FROM added) AS changes
+        GROUP BY month, department, region, item, hall HAVING sum(served) <> 0 OR sum(score_1) <> 0 OR sum(score_2) <> 0 OR sum(score_3) <> 0 OR sum(score_4) <> 0 OR sum(score_5) <> 0 OR sum(opened) <> 0 OR sum(answered) <> 0 OR sum(unfounded) <> 0 OR sum(settled) <> 0 OR sum(in_time) <> 0 OR sum(satisfied) <> 0 OR sum(dissatisfied) <> 0 OR sum(silent) <> 0 ORDER BY month, department, region, item, hall
+        ON CONFLICT (month, department, region, item, hall) DO UPDATE SET served = known.served + excluded.served, score_1 = known.score_1 + excluded.score_1, score_2 = known.score_2 + excluded.score_2, score_3 = known.score_3 + excluded.score_3, score_4 = known.score_4 + excluded.score_4, score_5 = known.score_5 + excluded.score_5, opened = known.opened + excluded.opened, answered = known.answered + excluded.answered, unfounded = known.unfounded + excluded.unfounded, settled = known.settled + excluded.settled, in_time = known.in_time + excluded.in_time, satisfied = known.satisfied + excluded.satisfied, dissatisfied = known.dissatisfied + excluded.dissatisfied, silent = known.silent + excluded.silent;
+                WHEN 'UPDATE' THEN INSERT INTO figure_totals AS known (month, department, region, item, hall, served, score_1, score_2, score_3, score_4, score_5, opened, answered, unfounded, settled, in_time, satisfied, dissatisfied, silent)
+        SELECT month, department, region, item, hall, sum(served), sum(score_1), sum(score_2), sum(score_3), sum(score_4), sum(score_5), sum(opened), sum(answered), sum(unfounded), sum(settled), sum(in_time), sum(satisfied), sum(dissatisfied), sum(silent) FROM (SELECT month, department, region, CASE item WHEN '' THEN '' ELSE '-' END AS item,
+        CASE hall WHEN '-' THEN '-' ELSE '' END AS hall, 1 * served AS served, 1 * score_1 AS score_1, 1 * score_2 AS score_2, 1 * score_3 AS score_3, 1 * score_4 AS score_4, 1 * score_5 AS score_5, 1 * opened AS opened, 1 * answered AS answered, 1 * unfounded AS unfounded, 1 * settled AS settled, 1 * in_time AS in_time, 1 * satisfied AS satisfied, 1 * dissatisfied AS dissatisfied, 1 * silent AS silent FROM added UNION ALL SELECT month, department, region, CASE item WHEN '' THEN '' ELSE '-' END AS item,
+        CASE hall WHEN '-' THEN '-' ELSE '' END AS hall, -1 * served AS served, -1 * score_1 AS score_1, -1 * score_2 AS score_2, -1 * score_3 AS score_3, -1 * score_4 AS score_4, -1 * score_5 AS score_5, -1 * opened AS opened, -1 * answered AS answered, -1 * unfounded AS unfounded, -1 * settled AS settled, -1 * in_time AS in_time, -1 * satisfied AS satisfied, -1 * dissatisfied AS dissatisfied, -1 * silent AS silent FROM removed) AS changes
+        GROUP BY month, department, region, item, hall HAVING sum(served) <> 0 OR sum(score_1) <> 0 OR sum(score_2) <> 0 OR sum(score_3) <> 0 OR sum(score_4) <> 0 OR sum(score_5) <> 0 OR sum(opened) <> 0 OR sum(answered) <> 0 OR sum(unfounded) <> 0 OR sum(settled) <> 0 OR sum(in_time) <> 0 OR sum(satisfied) <> 0 OR sum(dissatisfied) <> 0 OR sum(silent) <> 0 ORDER BY month, department, region, item, hall
+        ON CONFLICT (month, department, region, item, hall) DO UPDATE SET served = known.served + excluded.served, score_1 = known.score_1 + excluded.score_1, score_2 = known.score_2 + excluded.score_2, score_3 = known.score_3 + excluded.score_3, score_4 = known.score_4 + excluded.score_4, score_5 = known.score_5 + excluded.score_5, opened = known.opened + excluded.opened, answered = known.answered + excluded.answered, unfounded = known.unfounded + excluded.unfounded, settled = known.settled + excluded.settled, in_time = known.in_time + excluded.in_time, satisfied = known.satisfied + excluded.satisfied, dissatisfied = known.dissatisfied + excluded.dissatisfied, silent = known.silent + excluded.silent;
+                ELSE INSERT INTO figure_totals AS known (month, department, region, item, hall, served, score_1, score_2, score_3, score_4, score_5, opened, answered, unfounded, settled, in_time, satisfied, dissatisfied, silent)
+        SELECT month, department, region, item, hall, sum(served), sum(score_1), sum(score_2), sum(score_3), sum(score_4), sum(score_5), sum(opened), sum(answered), sum(unfounded), sum(settled), sum(in_time), sum(satisfied), sum(dissatisfied), sum(silent) FROM (SELECT month, department, region, CASE item WHEN '' THEN '' ELSE '-' END AS item,
+        CASE hall WHEN '-' THEN '-' ELSE '' END AS hall, -1 * served AS served, -1 * score_1 AS score_1, -1 * score_2 AS score_2, -1 * score_3 AS score_3, -1 * score_4 AS score_4, -1 * score_5 AS score_5, -1 * opened AS opened, -1 * answered AS answered, -1 * unfounded AS unfounded, -1 * settled AS settled, -1 * in_time AS in_time, -1 * satisfied AS satisfied, -1 * dissatisfied AS dissatisfied, -1 * silent AS silent FROM removed) AS changes
+        GROUP BY month, department, region, item, hall HAVING sum(served) <> 0 OR sum(score_1) <> 0 OR sum(score_2) <> 0 OR sum(score_3) <> 0 OR sum(score_4) <> 0 OR sum(score_5) <> 0 OR sum(opened) <> 0 OR sum(answered) <> 0 OR sum(unfounded) <> 0 OR sum(settled) <> 0 OR sum(in_time) <> 0 OR sum(satisfied) <> 0 OR sum(dissatisfied) <> 0 OR sum(silent) <> 0 ORDER BY month, department, region, item, hall
+        ON CONFLICT (month, department, region, item, hall) DO UPDATE SET served = known.served + excluded.served, score_1 = known.score_1 + excluded.score_1, score_2 = known.score_2 + excluded.score_2, score_3 = known.score_3 + excluded.score_3, score_4 = known.score_4 + excluded.score_4, score_5 = known.score_5 + excluded.score_5, opened = known.opened + excluded.opened, answered = known.answered + excluded.answered, unfounded = known.unfounded + excluded.unfounded, settled = known.settled + excluded.settled, in_time = known.in_time + excluded.in_time, satisfied = known.satisfied + excluded.satisfied, dissatisfied = known.dissatisfied + excluded.dissatisfied, silent = known.silent + excluded.silent;
+            END CASE;
+            RETURN NULL;
+        END $$;
+
 CREATE TABLE alembic_version (
     version_num character varying(32) NOT NULL
 );
@@ -330,6 +354,28 @@ CREATE TABLE encryption_keys (
     verified_at timestamp with time zone,
     lost_at timestamp with time zone,
     files_left bigint
+);
+
+CREATE TABLE figure_totals (
+    month date NOT NULL,
+    department text NOT NULL,
+    region text NOT NULL,
+    item text NOT NULL,
+    hall text NOT NULL,
+    served bigint NOT NULL,
+    score_1 bigint NOT NULL,
+    score_2 bigint NOT NULL,
+    score_3 bigint NOT NULL,
+    score_4 bigint NOT NULL,
+    score_5 bigint NOT NULL,
+    opened bigint NOT NULL,
+    answered bigint NOT NULL,
+    unfounded bigint NOT NULL,
+    settled bigint NOT NULL,
+    in_time bigint NOT NULL,
+    satisfied bigint NOT NULL,
+    dissatisfied bigint NOT NULL,
+    silent bigint NOT NULL
 );
 
 CREATE TABLE figures (
@@ -796,7 +842,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN is_external SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0045');
+INSERT INTO alembic_version VALUES ('0046');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -853,6 +899,9 @@ ALTER TABLE ONLY encounters
 
 ALTER TABLE ONLY encryption_keys
     ADD CONSTRAINT encryption_keys_pkey PRIMARY KEY (kind, id);
+
+ALTER TABLE ONLY figure_totals
+    ADD CONSTRAINT figure_totals_pkey PRIMARY KEY (month, department, region, item, hall);
 
 ALTER TABLE ONLY figures
     ADD CONSTRAINT figures_pkey PRIMARY KEY (month, department, region, item, hall, "window", channel, is_anonymous);
@@ -1036,6 +1085,12 @@ CREATE INDEX waiting_ratings_plain ON waiting_ratings USING btree (id) WHERE (co
 CREATE INDEX waiting_ratings_until ON waiting_ratings USING btree (until);
 
 CREATE TRIGGER outbox_inserted AFTER INSERT ON outbox FOR EACH STATEMENT EXECUTE FUNCTION notify_outbox();
+
+CREATE TRIGGER total_deleted AFTER DELETE ON figures REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION update_figure_totals();
+
+CREATE TRIGGER total_inserted AFTER INSERT ON figures REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_figure_totals();
+
+CREATE TRIGGER total_updated AFTER UPDATE ON figures REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION update_figure_totals();
 
 ALTER TABLE ONLY anonymous_raters
     ADD CONSTRAINT anonymous_raters_rating_fkey FOREIGN KEY (rating) REFERENCES anonymous_ratings(id) ON DELETE CASCADE;

@@ -1,4 +1,4 @@
-"""Reads the table of the public statistics, `figures`, and sums its counts."""
+"""Reads the tables of the public statistics, `figures` and `figure_totals`, and sums their counts."""
 
 from __future__ import annotations
 
@@ -9,9 +9,10 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from onehall.contracts.region_code import RegionCode
 from onehall.contracts.regions import code_prefix
-from services.rating.statistics.counters import FACTS, SCORES, UNNAMED
+from services.rating.statistics.counters import BY_DEFAULT, FACTS, SCORES, UNNAMED
 
 Counts = Mapping[str, Any]
 """A row of the statistics: its `SUMS`, and the columns by which it is grouped."""
@@ -40,6 +41,9 @@ _SETS: Final = ", ".join(f"({', '.join(_QUOTED[name] for name in columns)})" for
 # responses.
 _RESPONSES: Final = f"CAST(sum({' + '.join(SCORES)}) FILTER (WHERE item <> '') AS bigint) AS responses"
 _SUMS: Final = ", ".join([*(f"CAST(sum({fact}) AS bigint) AS {fact}" for fact in FACTS), _RESPONSES])
+# Triggers keep `figure_totals`, which has no default ratings. Its `item` is empty or `UNNAMED`, and its `hall` is empty
+# or `POOLED`.
+_TOTALS: Final = f"(SELECT *, 0 AS {BY_DEFAULT} FROM figure_totals) AS totals"  # noqa: S608 - the names are our own
 _CHOSEN: Final = "".join(
     f" AND (CAST(:{name} AS text) IS NULL OR {_QUOTED[name]} = :{name})"
     for name in COLUMNS
@@ -59,16 +63,18 @@ _STATISTICS = text(
     GROUP BY GROUPING SETS ({_SETS}) ORDER BY {_LISTED}
     """  # noqa: S608 - the names are our own
 )
-_OF_MONTH = text(
+_OF_MONTH: Final = Prepared(
+    "figures_of_month",
     f"""
-    SELECT GROUPING(department, region) AS missing, department, region, hall, {_SUMS} FROM figures
+    SELECT GROUPING(department, region) AS missing, department, region, hall, {_SUMS} FROM {_TOTALS}
     WHERE month = :month AND starts_with(region, :area) GROUP BY GROUPING SETS ((), (department), (region, hall))
-    """  # noqa: S608 - the names are our own
+    """,  # noqa: S608 - the names are our own
 )
 _GROUPS_OF_MONTH: Final = {0b11: TOTAL, 0b01: "departments", 0b10: REGION_HALLS}
-_MONTHS = text(
-    f"SELECT month, {_SUMS} FROM figures"  # noqa: S608 - the names are our own
-    " WHERE month BETWEEN :since AND :until AND starts_with(region, :area) GROUP BY month"
+_MONTHS: Final = Prepared(
+    "figures_by_month",
+    f"SELECT month, {_SUMS} FROM {_TOTALS}"  # noqa: S608 - the names are our own
+    " WHERE month BETWEEN :since AND :until AND starts_with(region, :area) GROUP BY month",
 )
 _KNOWN = text(
     "SELECT department, region FROM figures WHERE month BETWEEN :since AND :until"
@@ -101,14 +107,14 @@ def load_statistics(
 def load_month(session: Session, month: date, region: str | None) -> dict[str, list[Counts]]:
     """Return only a month's total, departments and `REGION_HALLS`, which is much cheaper than all lists."""
     rows: dict[str, list[Counts]] = {name: [] for name in _GROUPS_OF_MONTH.values()}
-    for row in session.execute(_OF_MONTH, {"month": month, "area": code_prefix(region or "")}):
+    for row in _OF_MONTH.execute(session, {"month": month, "area": code_prefix(region or "")}):
         rows[_GROUPS_OF_MONTH[row.missing]].append(row._asdict())
     return rows
 
 
 def load_months(session: Session, since: date, until: date, region: str | None) -> dict[date, Counts]:
     """Return the total of each month that has statistics, which is much cheaper than all lists."""
-    rows = session.execute(_MONTHS, {"since": since, "until": until, "area": code_prefix(region or "")})
+    rows = _MONTHS.execute(session, {"since": since, "until": until, "area": code_prefix(region or "")})
     return {row.month: row._asdict() for row in rows}
 
 

@@ -12,8 +12,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Final
 
-from sqlalchemy import text
-
+from chassis.db.prepared_statements import Prepared
 from chassis.domain.responses.rating_report import BadPlaceRatings
 from onehall.contracts.regions import code_prefix
 from services.rating.rating_record import GOOD
@@ -21,7 +20,8 @@ from services.rating.statistics.venue_batches import find_batch_size, find_suppr
 from services.rating.transaction import Transaction
 from services.rating.venue_labels import LABEL_COLUMNS, label_venue
 
-_BAD_IN_BATCH: Final = text(
+_BAD_IN_BATCH: Final = Prepared(
+    "bad_ratings_in_batches",
     f"""
     SELECT places.id, places.department, {LABEL_COLUMNS}, coalesce(batch_month, month) AS month, count(*) AS bad
     FROM places
@@ -33,7 +33,7 @@ _BAD_IN_BATCH: Final = text(
         AND coalesce(batch_month, month) <= :month
     WHERE is_for_batch AND score <> ALL (:good) AND starts_with(places.region, :area)
     GROUP BY places.id, coalesce(batch_month, month) ORDER BY places.id, month
-    """  # noqa: S608
+    """,  # noqa: S608
 )
 
 
@@ -61,7 +61,7 @@ def list_bad_places(tx: Transaction, month: date, region: str) -> list[BadPlaceR
 
 def _load_venues(tx: Transaction, month: date, region: str) -> list[_Venue]:
     venues: dict[str, _Venue] = {}
-    for row in tx.session.execute(_BAD_IN_BATCH, {"month": month, "good": sorted(GOOD), "area": code_prefix(region)}):
+    for row in _BAD_IN_BATCH.execute(tx.session, {"month": month, "good": sorted(GOOD), "area": code_prefix(region)}):
         department = tx.places.successors.current(row.department, row.region)
         venue = venues.setdefault(row.id, _Venue(label_venue(tx.places, row), department))
         venue.bad_by_month[row.month] = row.bad

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from datetime import date
 from typing import Any, Final, cast
 
@@ -49,9 +49,13 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
     open_cases = statistics.load_open(
         tx.session, {"department": None, "item": None, "area": area}, tx.places.successors
     )
-    regions = [row.region for rows in (*sums, open_cases) for row in rows if row.region]
+    regions = [scope.region for scope in sums if scope.region]
+    regions += [row.region for row in open_cases if row.region]
     parts = subregions.divide(where, regions)
-    total = Tally(*sums.select_totals(), open=open_cases)
+    total = Tally(open=open_cases)
+    for scope, counted in sums.items():
+        if scope.department is None and scope.region is None:
+            total.months[scope.month] = counted
     by_department = _group(sums, open_cases, lambda row: row.department)
     by_region = _group(sums, open_cases, lambda row: parts.get(row.region))
     names = short_names((part.code for part in by_region), tx.places.name_of)
@@ -112,14 +116,18 @@ def _choose_region(actor: Actor, requested: object) -> str | None:
 
 
 def _group[Key: Hashable](
-    sums: store.Sums, open_cases: Sequence[statistics.OpenCount], find_key: Callable[[Any], Key | None]
+    sums: Mapping[store.Scope, store.Sums],
+    open_cases: Sequence[statistics.OpenCount],
+    find_key: Callable[[Any], Key | None],
 ) -> dict[Key, Tally]:
     """Rows without a key are left out."""
     tallies: dict[Key, Tally] = defaultdict(Tally)
-    for name, rows in (*sums._asdict().items(), ("open", open_cases)):
-        for row in rows:
-            if (key := find_key(row)) is not None:
-                getattr(tallies[key], name).append(row)
+    for scope, counted in sums.items():
+        if (key := find_key(scope)) is not None:
+            tallies[key].months[scope.month].add(counted)
+    for row in open_cases:
+        if (key := find_key(row)) is not None:
+            tallies[key].open.append(row)
     return tallies
 
 

@@ -3,7 +3,8 @@ total."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections import defaultdict
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Final, NamedTuple
 
@@ -11,52 +12,49 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 
 
-@dataclass(slots=True)
-class Sum:
-    """Has a `department`, a `region`, or neither if it is a total. The report reads each field often, which is slow
-    with a `Row`."""
+class Scope(NamedTuple):
+    """Has a `department`, a `region`, or neither if it is the total."""
 
     month: date
     department: str | None
     region: str | None
-    count: int
-
-    @property
-    def is_total(self) -> bool:
-        return self.department is None and self.region is None
 
 
 @dataclass(slots=True)
-class EventSum(Sum):
+class EventSum:
+    """The report reads each field often, which is slow with a `Row`."""
+
+    count: int
     event: str
     channel: str
 
 
 @dataclass(slots=True)
-class DecisionSum(Sum):
+class DecisionSum:
+    count: int
     days: int
     exceeded: int
     """A value of `Exceeded`."""
 
 
 @dataclass(slots=True)
-class DocumentSum(Sum):
+class DocumentSum:
+    count: int
     outcome: str
 
 
-class Sums(NamedTuple):
-    events: list[EventSum]
-    decisions: list[DecisionSum]
-    documents: list[DocumentSum]
-    external: list[Sum]
+@dataclass(slots=True)
+class Sums:
+    events: list[EventSum] = field(default_factory=list)
+    decisions: list[DecisionSum] = field(default_factory=list)
+    documents: list[DocumentSum] = field(default_factory=list)
+    external: int = 0
 
-    def select_totals(self) -> Sums:
-        return Sums(
-            [row for row in self.events if row.is_total],
-            [row for row in self.decisions if row.is_total],
-            [row for row in self.documents if row.is_total],
-            [row for row in self.external if row.is_total],
-        )
+    def add(self, other: Sums) -> None:
+        self.events += other.events
+        self.decisions += other.decisions
+        self.documents += other.documents
+        self.external += other.external
 
 
 # Triggers keep these tables. Except for external cases, the empty department has the sum of all departments.
@@ -84,15 +82,19 @@ _EXTERNAL: Final = Prepared(
 )
 
 
-def load_sums(session: Session, first: date, previous: date, month: date, area: str) -> Sums:
+def load_sums(session: Session, first: date, previous: date, month: date, area: str) -> dict[Scope, Sums]:
     """Load the totals from the month `first` on, and departments and regions only for `previous` and `month`.
 
     `area` is the beginning of region codes, and empty for all regions.
     """
     values = {"first": first, "previous": previous, "month": month, "area": area}
-    return Sums(
-        [EventSum(*row) for row in _EVENTS.execute(session, values)],
-        [DecisionSum(*row) for row in _DECISIONS.execute(session, values)],
-        [DocumentSum(*row) for row in _DOCUMENTS.execute(session, values)],
-        [Sum(*row) for row in _EXTERNAL.execute(session, values)],
-    )
+    found: dict[tuple[date, str | None, str | None], Sums] = defaultdict(Sums)
+    for day, department, region, count, event, channel in _EVENTS.execute(session, values):
+        found[day, department, region].events.append(EventSum(count, event, channel))
+    for day, department, region, count, days, exceeded in _DECISIONS.execute(session, values):
+        found[day, department, region].decisions.append(DecisionSum(count, days, exceeded))
+    for day, department, region, count, outcome in _DOCUMENTS.execute(session, values):
+        found[day, department, region].documents.append(DocumentSum(count, outcome))
+    for day, department, region, count in _EXTERNAL.execute(session, values):
+        found[day, department, region].external = count
+    return {Scope(*scope): sums for scope, sums in found.items()}
