@@ -19,7 +19,7 @@ import psycopg2
 
 from bench import citizen_pages
 from bench.capacity import share
-from bench.support import seed_cases
+from bench.support import seed_cases, seed_city
 from bench.support.backfills import run_backfills
 from bench.support.filings import filing, prepare
 from bench.support.http_load import Connection, Request, send
@@ -80,7 +80,10 @@ def measure(state: Path, port: int, count: int = MANY) -> Measured:
         _fill(many, count)
         filings = _filings(few, many)
         _fill(few, FEW)
-        return Measured(_reads(few, many), filings, measure_report(many))
+        reads = _reads(few, many)
+        seed_city.add_ratings(many, count // seed_cases.YEARS)
+        _checkpoint(many)
+        return Measured(reads, filings, measure_report(many))
 
 
 def measure_report(platform: Platform) -> tuple[float, float]:

@@ -19,7 +19,7 @@ from bench.features.roles import Role
 from gateway.server.app import ROUTE_INDEX
 
 LEFT_OUT: Final = {
-    "downloads": r"\.(xlsx|csv|pdf)$|/(package|batch|data\.json|data/files)$",
+    "long work, which has its own benchmark": r"/(cases|granted)/export\.|/(package|batch)$",
     "streams": r"/news$",
     "steps of a sign-in or sign-out": r"/(callback|logout|signed-out|login/.*|timeout|idle|wait)$|/(hall|app)/login$",
     "for monitoring": r"^/metrics$",

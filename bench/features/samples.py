@@ -23,6 +23,8 @@ _QUERIES: Final = {
         UNION ALL (SELECT 'number', number FROM cases WHERE {_OWN} AND status = 'correction_requested' LIMIT 1)
         UNION ALL (SELECT 'number', number FROM joint_cases WHERE applicant = %(account)s LIMIT 1)
         UNION ALL (SELECT 'number', number FROM external_cases WHERE applicant = %(account)s LIMIT 1)
+        UNION ALL (SELECT 'file', id::text FROM attachments WHERE applicant = %(account)s AND status = 'clean'
+            ORDER BY created_at DESC LIMIT 1)
         UNION ALL (SELECT 'draft', id::text FROM drafts WHERE applicant = %(account)s ORDER BY created_at LIMIT 2)
     """,  # noqa: S608 - the names are our own
     "rating": """

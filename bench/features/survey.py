@@ -14,7 +14,7 @@ from http import HTTPStatus
 from pathlib import Path
 from typing import Final
 
-from bench.features.actions import Actions
+from bench.features.actions import CHECK_PASSWORD, SIGN_SEVERAL, Actions
 from bench.features.crawler import ROUTES, Crawler, find_reason_to_leave_out
 from bench.features.roles import ROLES, Role, sign_in_on_web
 from bench.features.samples import find_samples
@@ -29,9 +29,10 @@ from tests.support.servers.platforms import fresh
 PEOPLE: Final = 300_000
 MIN_PEOPLE: Final = 1_000
 MAX_UNITS: Final = 10
-_WITHOUT_AIM: Final = re.compile(r"operator: /department/document-links|/online-forms/\{file\}/review")
-"""The aim is for the pages that the journeys open. These two set a city up: one reads all its guides, and the other
-compiles a print."""
+_WITHOUT_AIM: Final = re.compile(r"/online-forms/\{file\}/review")
+"""The aim is for the pages that the journeys open. This one sets a city up, and compiles a print."""
+MAX_UNITS_WITHOUT_PROGRESS: Final = 500
+_IS_DOWNLOAD: Final = re.compile(r"\.(xlsx|csv|pdf|json)\b|/data/files")
 _SEEDING_TIMEOUT: Final = 2 * 3600
 
 
@@ -67,7 +68,8 @@ def measure(platform: Platform) -> Iterator[Result]:
     with ExitStack() as clients:
         stopwatch = Stopwatch(platform, clients.enter_context(closing(sign_in_on_web(base, "citizen"))))
         yield Result("the unit, a signed-in home page", f"{stopwatch.unit.time * 1000:.1f} ms")
-        for name, cost in Actions(base, stopwatch, clients).measure().items():
+        actions = Actions(base, platform.environment["ONEHALL_DEMO_LIBRARY_URL"], stopwatch, clients)
+        for name, cost in actions.measure().items():
             yield _describe(name, cost)
         statuses: dict[str, int] = {}
         for role in ROLES:
@@ -88,8 +90,16 @@ def _measure_role(platform: Platform, role: Role, stopwatch: Stopwatch, statuses
 
 
 def _describe(name: str, cost: Cost) -> Result:
-    aim = None if _WITHOUT_AIM.search(name) else MAX_UNITS
-    return Result.at_most(f"{name} (CPU {cost.cpu:.1f})", cost.time, aim, "{:.1f}")
+    return Result.at_most(f"{name} (CPU {cost.cpu:.1f})", cost.time, _choose_aim(name), "{:.1f}")
+
+
+def _choose_aim(name: str) -> int | None:
+    # A password's hash is slow on purpose.
+    if name == CHECK_PASSWORD or _WITHOUT_AIM.search(name):
+        return None
+    if name == SIGN_SEVERAL or _IS_DOWNLOAD.search(name):
+        return MAX_UNITS_WITHOUT_PROGRESS
+    return MAX_UNITS
 
 
 def _list_unopened(statuses: dict[str, int]) -> Iterator[Result]:

@@ -1,7 +1,8 @@
 """Seeds the four databases of a demo with one year of a city: each person has an account and has filed one case.
 
 A city can grow: only the people who are missing are added. What only those people could read, who never sign in, has
-placeholders instead of encrypted content. The hashes of the seeded access log do not verify.
+placeholders instead of encrypted content. The hashes of the seeded access log do not verify, and the seeded attachments
+have no files.
 """
 
 # ruff: noqa: S608 - the names are our own
@@ -11,7 +12,7 @@ from __future__ import annotations
 import json
 import os
 import uuid
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import closing
 from dataclasses import asdict
 from typing import Final
@@ -55,6 +56,11 @@ _IDENTITY: Final = (
         CASE WHEN n %% 1000 = 0 THEN department END, 1, at
     FROM {_PEOPLE}
     """,
+    f"INSERT INTO assurance_changes (subject, level, method, at) SELECT person, 2, 'counter', at FROM {_PEOPLE}",
+    f"""
+    INSERT INTO upstream_links (upstream, their_subject, subject, linked_at, used_at)
+    SELECT name, md5(person), person, at, at FROM {_PEOPLE}, (SELECT name FROM upstreams ORDER BY name LIMIT 1) AS first
+    """,
 )
 _ACCESS_LOG: Final = f"""
     INSERT INTO access_log (id, at, account, viewer, client, role, department, channel, what, number, purpose, position,
@@ -79,7 +85,7 @@ _NOTIFY: Final = (
     """,
 )
 # One person in three rates. One in a hundred rates badly, and as many write a message.
-_RATING: Final = (
+_RATINGS: Final = (
     f"""
     INSERT INTO encounters (number, sequence, event, item, department, region, kind, applicant, channel, at, is_rated,
         kept_at, responsible, township)
@@ -103,6 +109,8 @@ _RATING: Final = (
     SET served = known.served + excluded.served, score_1 = known.score_1 + excluded.score_1,
         score_4 = known.score_4 + excluded.score_4, score_5 = known.score_5 + excluded.score_5
     """,
+)
+_MATTERS: Final = (
     f"""
     WITH added AS (
         INSERT INTO matters (id, kind, topic, status, region, created_at, changed_at, department, item, number, asker,
@@ -150,6 +158,8 @@ _READABLE_RESULTS: Final = _RESULTS.format(
     content="new.content",
     more=", unnest(%s, %s::uuid[], %s) AS new (number, id, content) WHERE sample.id = %s AND cases.number = new.number",
 )
+# The demo's people open their own cases and those of their department, so only the others get placeholders.
+_UNOPENED: Final = "department <> 'civil-affairs' AND starts_with(applicant, 'applicant-')"
 _CASES: Final = (
     _RESULTS.format(
         id="gen_random_uuid()",
@@ -176,6 +186,36 @@ _CASES: Final = (
         updated_at, 'signed'
     FROM cases WHERE department = 'department-1' AND decision = 'approved'
         AND NOT EXISTS (SELECT FROM proposals AS known WHERE known.number = cases.number)
+    """,
+    # One case in three asks for evidence. Registers answer most requests in seconds, and officers the rest in days.
+    f"""
+    INSERT INTO evidence (id, number, document, paper, source_kind, source, applicant, item, status, sequence, asks,
+        consented_at, asked_at, due_at, answered_at, was_late)
+    SELECT gen_random_uuid(), number, 'record', 'record-' || draw %% 4, 'department',
+        CASE draw / 4 %% 5 WHEN 0 THEN 'civil-affairs' ELSE 'department-' || draw / 4 %% 5 END, applicant, item, 'used',
+        3, 1, submitted_at, submitted_at, submitted_at + interval '3 days', submitted_at + took, took > '3 days'
+    FROM cases, abs(hashtext(number) / 2) AS draw,
+        make_interval(secs => draw / 60 %% 300000 / CASE draw %% 4 WHEN 0 THEN 1 ELSE 100000.0 END) AS took
+    WHERE {_UNOPENED} AND draw %% 3 = 0 AND NOT EXISTS (SELECT FROM evidence AS known WHERE known.number = cases.number)
+    """,
+    f"""
+    INSERT INTO attachments (id, applicant, number, document, name, length, received, status, media_type, sha256,
+        channel, created_at, expires_at)
+    SELECT gen_random_uuid(), applicant, number, 'photo', '', 0, 0, 'clean', 'image/jpeg', '', channel, submitted_at,
+        submitted_at
+    FROM cases WHERE {_UNOPENED} AND NOT EXISTS (SELECT FROM attachments AS known WHERE known.number = cases.number)
+    """,
+    f"""
+    INSERT INTO drafts (id, applicant, item, item_version, revision, channel, content, created_at, updated_at,
+        expires_at)
+    SELECT id, person, item, 1, 1, channel, '', at, at, now() + interval '30 days'
+    FROM {_PEOPLE} WHERE at > now() - interval '30 days'
+    """,
+    f"""
+    INSERT INTO tickets (id, hall, line, day, state, number, counter, calls, arrived_at, called_at, ended_at)
+    SELECT id, 'civic-centre', 'A', at, 'served', 'A' || n, 1, 1, at, at + n %% 40 * interval '1 minute',
+        at + interval '45 minutes'
+    FROM {_PEOPLE} WHERE channel = 'hall' AND at < current_date - 1
     """,
 )
 
@@ -209,23 +249,38 @@ def _find_span(first: int, end: int) -> int:
 
 def add_records(platform: Platform, first: int, end: int) -> None:
     """Add everything but the cases themselves for the people `first` to `end`."""
-    values = {
+    values = _describe_people(platform, first, end)
+    _add_readable_results(platform)
+    _add_access_log(platform, values)
+    _insert(_url(platform, "cases"), _CASES, values)
+    _insert(_url(platform, "rating"), (*_RATINGS, *_MATTERS), values)
+    _insert(_url(platform, "notify"), _NOTIFY, values)
+    _insert(_url(platform, "identity"), _IDENTITY, values)
+    _encrypt_external_cases(platform, str(values["citizen"]))
+
+
+def add_ratings(platform: Platform, people: int) -> None:
+    """Add only a year of ratings, which needs neither accounts nor the demo's sample year."""
+    _insert(_url(platform, "rating"), _RATINGS, _describe_people(platform, 1, people))
+
+
+def _describe_people(platform: Platform, first: int, end: int) -> dict[str, object]:
+    return {
         "first": first,
         "end": end,
         "items": list(seed_cases.ITEMS),
         "citizen": citizen_pages.account_of(platform),
         "officer": citizen_pages.account_of(platform, "officer"),
     }
-    _add_readable_results(platform)
-    _add_access_log(platform, values)
-    for service, statements in {"cases": _CASES, "rating": _RATING, "notify": _NOTIFY, "identity": _IDENTITY}.items():
-        for statement in statements:
-            seed_cases.run(_url(platform, service), statement, values)
-        with closing(psycopg2.connect(_url(platform, service))) as connection:
-            connection.autocommit = True
-            connection.cursor().execute("SET statement_timeout = 0")
-            connection.cursor().execute("VACUUM ANALYZE")
-    _encrypt_external_cases(platform, str(values["citizen"]))
+
+
+def _insert(url: str, statements: Iterable[str], values: Mapping[str, object]) -> None:
+    for statement in statements:
+        seed_cases.run(url, statement, values)
+    with closing(psycopg2.connect(url)) as connection:
+        connection.autocommit = True
+        connection.cursor().execute("SET statement_timeout = 0")
+        connection.cursor().execute("VACUUM ANALYZE")
 
 
 def _add_readable_results(platform: Platform) -> None:
