@@ -286,7 +286,7 @@ def test_close_account_page_explains_what_happens_to_each_open_case() -> None:
     gateway, rpc = own()
     asked = {"kind": "correct", "item_name": {"en": "Permit"}, "on": "2027-01-06", "number": "1", "missing": []}
     begun = {"kind": "draft", "item_name": {"en": "Card"}, "on": None, "draft": "d"}
-    decided = {"number": "2", "item_name": {"en": "Licence"}}
+    decided = {"number": "2", "item": "licence", "item_name": {"en": "Licence"}}
     rpc.answers["cases.list_by_state"] = {"waiting": [asked, begun], "under_way": {"items": [decided]}, "done": {}}
     page = gateway.get("/account/close?lang=en").text
     for path, becomes in (

@@ -117,7 +117,7 @@ def test_a_notified_offer_or_answer_leads_to_the_usual_sign_in_before_a_counter(
     answers = {
         "identity.get_web_session": web_session(amr=amr),
         "cases.get_offer_page": {"may_see": False, "offers": [], "form": None},
-        "cases.get_case_file": FILE | {"result": {"form": "answer", "withheld": "level"}},
+        "cases.get_case_file": FILE | {"result": {"form": "answer", "granted": [], "withheld": "level"}},
     }
     page = signed_in(FakeRpc(answers)).get(path, headers=EN)
     assert page.status_code == 200

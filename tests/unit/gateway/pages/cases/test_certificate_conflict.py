@@ -94,7 +94,7 @@ def test_a_decision_that_can_be_downloaded_is_not_called_a_paper(delivery: str, 
     file = FILE | {
         "case": CASE | {"status": "closed", "decision": "approved", "outcome": "approved"},
         "item": ITEM | {"result": {"name": ITEM["name"], "electronic": False, "delivery": [delivery]}},
-        "result": {"form": "decision", "decision": "approved", "status": "valid"},
+        "result": {"form": "decision", "decision": "approved", "status": "valid", "granted": []},
     }
     step = next_step(Shown(file, [], [], can_rate=False, translate=translate))
     assert step is not None
