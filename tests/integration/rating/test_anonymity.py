@@ -32,7 +32,7 @@ from tests.support.rating.transactions import rating_transaction
 SUBMITTED, CORRECTED, CLOSED = 1, 2, 3
 WAITING = "waiting_ratings"
 PEOPLE = 12
-OF_ALL = {"encounters", "ratings", "schedule", "figures"}
+OF_ALL = {"encounters", "ratings", "schedule", "figures", "figure_totals"}
 """The tables whose rows name the department. They have rows for everybody whom it has served, whether they have rated
 or not."""
 
