@@ -7,7 +7,7 @@ import asyncio
 import hashlib
 import math
 from dataclasses import dataclass
-from typing import Final
+from typing import Any, Final
 
 from starlette.responses import Response
 
@@ -76,9 +76,21 @@ async def _photo(rpc: Rpc, store: FileStore, printed: PrintedResult) -> str | No
 
 
 async def render_result(rpc: Rpc, store: FileStore, printed: PrintedResult, language: str, base_url: str) -> bytes:
-    """Return the PDF of a result in this language. Raise `ActionNotAllowed` if its photo is damaged."""
+    """Return the PDF that the seal service seals. Raise `ActionNotAllowed` if its photo is damaged."""
     data = template_data(printed, CATALOGUES[language], base_url, await _photo(rpc, store, printed))
     return await printer.render(data, templates.RESULT)
+
+
+async def _describe_copy(
+    rpc: Rpc, store: FileStore, printed: ResultDownload, language: str, base_url: str
+) -> dict[str, Any]:
+    """Return the template's data for a document that is handed out without a seal. If the city seals its results, the
+    document says so, because its holder could take it for the final one."""
+    translate = CATALOGUES[language]
+    data = template_data(printed, translate, base_url, await _photo(rpc, store, printed))
+    if printed.get("has_seal"):
+        data["lines"].insert(0, translate("result.copy-without-seal"))
+    return data
 
 
 async def _sealed(store: FileStore, printed: ResultDownload) -> bytes | None:
@@ -130,10 +142,7 @@ async def print_out(
         file = printed.get("sealed")
         raise SealMissing(is_unprintable=file is not None and file["media_type"] != _PDF)
     else:
-        translate = CATALOGUES[language]
-        data = template_data(printed, translate, base_url, await _photo(rpc, store, printed))
-        if printed.get("has_seal"):
-            data["lines"].insert(0, translate("result.copy-without-seal"))
+        data = await _describe_copy(rpc, store, printed, language, base_url)
         document, sheets = await printer.render_with_page_images(data, templates.RESULT)
     digest = hashlib.sha256(document).hexdigest()
     await rpc.by(actor).call(cases.note_result_download, number, language, digest, printed["result"])
@@ -160,7 +169,10 @@ async def download(
     if actor.channel == "hall" and language == SEALED_LANGUAGE:
         # a clerk prints it for somebody who stands at the counter, and who will not download it again
         printed = await _with_seal(rpc, actor, number, printed)
-    document = await _sealed(store, printed) or await render_result(rpc, store, printed, language, base_url)
+    document = await _sealed(store, printed)
+    if document is None:
+        data = await _describe_copy(rpc, store, printed, language, base_url)
+        document = await printer.render(data, templates.RESULT)
     return await _record_and_respond(rpc, actor, number, language, printed, document, _PDF)
 
 

@@ -242,3 +242,13 @@ def test_a_download_at_a_counter_waits_for_the_seal(unsealed: dict[str, Any], ch
     store, actor = gateway.state.files.store, Actor("carol", channel, channel)
     response = asyncio.run(download.download(rpc, store, actor, "OH-1", "zh-Hans", "https://hall.example"))
     assert (response.body == SEALED) is waits
+
+
+@pytest.mark.parametrize("has_seal", [True, False])
+def test_a_download_before_the_seal_says_that_it_has_none(unsealed: dict[str, Any], has_seal: bool) -> None:
+    rpc = FakeRpc(unsealed)
+    rpc.answers["cases.download_result"] |= {"has_seal": has_seal}
+    store, actor = make_gateway_client(rpc).state.files.store, Actor("carol", "web", "web")
+    response = asyncio.run(download.download(rpc, store, actor, "OH-1", "zh-Hans", "https://hall.example"))
+    text = pypdfium2.PdfDocument(response.body)[0].get_textpage().get_text_bounded()
+    assert ("本件未加盖电子印章" in text) is has_seal
