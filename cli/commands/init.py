@@ -21,7 +21,10 @@ def init() -> None:
     """
     settings = operator_settings()
     if settings.web_client_secret is None:
-        raise click.ClickException("ONEHALL_WEB_CLIENT_SECRET is missing: without it, nobody can sign in on the pages")
+        raise click.ClickException(
+            "ONEHALL_WEB_CLIENT_SECRET is missing: without it, nobody can sign in on the pages."
+            " If a local platform has a folder of its own, export ONEHALL_STATE in this terminal, too"
+        )
     save_platform_clients()
     with identity_call().transaction() as tx:
         code = commands.issue_link(tx)

@@ -40,6 +40,7 @@ def file_case(base: str, *, closed: bool) -> str:
     hands in a photo, and `officer` accepts and approves it."""
     with _signed_in(base, "citizen") as citizen:
         form = citizen.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
+        form |= {"full_name": find_name("citizen"), "id_number": str(PARTICULARS["citizen"].id_number)}
         filed = citizen.post("/api/v1/cases", json={"item": ITEM, "form": form}).raise_for_status()
         number = str(filed.json()["number"])
         if closed:

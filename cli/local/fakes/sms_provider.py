@@ -111,15 +111,15 @@ TEMPLATES = {
     "1000065": f"有人正在找回您的帳號。{_NOT_ME_HANT}",
     "1000066": f"Somebody is recovering your account. {_NOT_ME_EN}",
     "1000067": (
-        "广安市一网通办已为您开通工作账号。请在十四天内打开 {site}/join ，"
+        "已为您开通工作账号。请在十四天内打开 {site}/join ，"
         "依次输入 {1} 和 {2} 和 {3}，查看用户名并设置密码。切勿告诉任何人。"
     ),
     "1000068": (
-        "廣安市一網通辦已為您開通工作帳號。請在十四天內開啟 {site}/join ，"
+        "已為您開通工作帳號。請在十四天內開啟 {site}/join ，"
         "依次輸入 {1} 和 {2} 和 {3}，查看用戶名稱並設定密碼。切勿告訴任何人。"
     ),
     "1000069": (
-        "Guang'an OneHall has opened a staff account for you. Within 14 days, open {site}/join and enter {1} then {2} "
+        "A staff account was opened for you. Within 14 days, open {site}/join and enter {1} then {2} "
         "then {3} to see your user name and choose a password. Tell it to nobody."
     ),
 }

@@ -61,7 +61,8 @@ def sections(page: str) -> list[Section]:
         if before and before.type == "heading_open":
             found.append(Section(before.tag, token.content))
         elif token.type in ("fence", "code_block"):
-            code = token.content
+            # each page asks the API for its own language
+            code = token.content.replace("Accept-Language: zh-Hans", "Accept-Language: en")
             if token.info == "mermaid":
                 # a diagram's labels are translated, but its nodes and arrows must stay
                 code = DIAGRAM_LABEL.sub("", code)
