@@ -484,9 +484,10 @@ class Page:
     def _start_link(self) -> str:
         """Return a link to this page, to which another language or text size is appended. The response to a post links
         to the page of its form."""
-        path, _, asked = (self.own_url or f"?{self.request.url.query}").partition("?")
-        query = [pair for pair in parse_qsl(asked) if pair[0] not in ("lang", TEXT_PARAMETER)]
-        return f"{path}?{urlencode(query)}&" if query else f"{path}?"
+        if self.own_url:
+            return f"{self.own_url}?"
+        query = [pair for pair in parse_qsl(self.request.url.query) if pair[0] not in ("lang", TEXT_PARAMETER)]
+        return f"?{urlencode(query)}&" if query else "?"
 
 
 async def get_page(request: Request) -> Page:

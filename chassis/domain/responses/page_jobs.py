@@ -6,6 +6,8 @@ from typing import Final, Literal, TypedDict
 
 KEPT_HOURS: Final = 4
 """How long the outcome is kept. It is a copy of personal data, which no later erasure or transfer of a case reaches."""
+MAX_KEPT: Final = 10
+"""How many ended jobs one person keeps, because a batch of case files may have a gigabyte."""
 
 Status = Literal["running", "done", "interrupted"]
 Stage = Literal["reading", "checking", "saving", "collecting"]

@@ -13,7 +13,7 @@ from chassis.domain.working_days import day_of
 from chassis.util import clock
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import cases
-from gateway.usecases.archive.download import Download
+from gateway.usecases.archive.download import Download, list_first_and_last
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 from gateway.web.page_jobs.description import list_jobs
@@ -62,9 +62,8 @@ async def download_batch(
         )
     except InvalidInput as invalid:
         return _show_error(page, ended_from, ended_until, invalid)
-    numbers = [case["number"] for case in batch["items"]]
-    job = PageJob(page, "archive", HERE, " – ".join(numbers[:1] + numbers[1:][-1:]))
-    job.begin_stage("collecting", len(numbers))
+    job = PageJob(page, "archive", HERE, " – ".join(list_first_and_last(batch)))
+    job.begin_stage("collecting", len(batch["items"]))
     download = Download(page.request, page.actor, with_internal=internal)
     return await job.respond(partial(download.send_batch, batch, job.advance))
 

@@ -183,7 +183,7 @@ def _render(
         jobs=jobs,
         logo_preview=draft.logo_preview or _saved_logo(page, draft),
         is_preview=draft.is_preview and status == 200,
-        # the checklist asks for the privacy notice, so its link opens that section
+        # the checklist asks for the footer and the privacy notice, so its link opens these sections
         is_from_checklist="checklist" in page.request.query_params,
         is_conflict=status == 412,
         label_of=partial(site_form.label_of, translate=page.translate),

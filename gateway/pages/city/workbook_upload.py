@@ -46,13 +46,12 @@ _MAX_FIELDS: Final = 10
 router = Router(prefix=HERE)
 
 
-@dataclass
+@dataclass(frozen=True)
 class _Services:
     """The calls also show how far the work is. A review begins with the source, and then reads the workbook."""
 
     page: Page
     job: PageJob
-    unsaved: int = 0
 
     async def get_city_source(self) -> CitySource:
         self.job.begin_stage("reading")
@@ -71,13 +70,11 @@ class _Services:
             self.job.begin_stage("checking")
         result = await Owner(self.page, HERE).call(identity.import_staff, rows, dry_run, disable_missing)
         if not dry_run:
-            self.job.advance(self.unsaved - result["remaining"])
-            self.unsaved = result["remaining"]
+            self.job.note_remaining(result["remaining"])
         return result
 
     async def save(self, reviewed: Review) -> None:
-        self.unsaved = len(reviewed.staff)
-        self.job.begin_stage("saving", self.unsaved)
+        self.job.begin_stage("saving", len(reviewed.staff))
         await importer.save(reviewed, self)
 
 

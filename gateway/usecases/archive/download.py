@@ -45,6 +45,14 @@ _COLUMNS: Final = (
 _downloaders: Final[list[str]] = []
 
 
+def list_first_and_last(batch: EndedCases) -> list[str]:
+    """Return the case numbers by which a batch is named."""
+    numbers = [case["number"] for case in batch["items"]]
+    if len(numbers) > 2:
+        return [numbers[0], numbers[-1]]
+    return numbers
+
+
 class Download:
     def __init__(self, request: Request, actor: Actor, *, with_internal: bool, language: str = DEFAULT) -> None:
         state = get_state(request)
@@ -68,8 +76,7 @@ class Download:
         return await self._respond(self._stream_case(number), f"case-{number}")
 
     async def send_batch(self, batch: EndedCases, on_case: Callable[[], None] = lambda: None) -> Response:
-        numbers = [case["number"] for case in batch["items"]]
-        name = "-".join(["cases", *numbers[:1], *numbers[1:][-1:]])
+        name = "-".join(["cases", *list_first_and_last(batch)])
         return await self._respond(self._stream_batch(batch, on_case), name)
 
     async def _export(self, number: str) -> Export:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import asdict, dataclass, field
 from typing import Final, Literal, NamedTuple
+from urllib.parse import urlsplit
 
 from chassis.domain.responses import page_jobs
 from gateway.rpc.methods import cases
@@ -15,15 +16,18 @@ PART: Final = "000000000000-0000000000000000"
 """The name of the only object of a job's file."""
 
 Kind = Literal["archive", "cases", "granted", "offers-export", "offers-upload", "city-check", "city-import", "blanks"]
+State = Literal["running", "interrupted", "ready", "saved", "attention"]
 
 
 @dataclass(slots=True)
 class Description:
-    """`again` is the URL that repeats a download. An upload has none. The other fields are those of the response."""
+    """`again` is the URL that repeats a download. An upload has none. `sign_in` is set if the work has stopped because
+    its owner must sign in there first. The other fields are those of the response."""
 
     kind: Kind
     detail: str
     again: str
+    sign_in: str = ""
     status: int = 0
     headers: dict[str, str] = field(default_factory=dict)
     length: int = 0
@@ -43,6 +47,26 @@ class FoundJob(NamedTuple):
     @property
     def url(self) -> str:
         return f"{HERE}/{self.record['id']}"
+
+    @property
+    def back(self) -> str:
+        """The URL of the page where the job began. A download has that page's filters in its query."""
+        if query := urlsplit(self.description.again).query:
+            return f"{self.record['place']}?{query}"
+        return self.record["place"]
+
+    @property
+    def state(self) -> State:
+        """Work that has saved everything responds with a redirect. A page has errors, a question or an account of what
+        was left out, so somebody must read it."""
+        status = self.record["status"]
+        if status != "done":
+            return status
+        if self.description.is_file:
+            return "ready"
+        if "location" in self.description.headers:
+            return "saved"
+        return "attention"
 
 
 async def get_job(page: Page, job: str) -> FoundJob:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.page_jobs import KEPT_HOURS
+from chassis.domain.responses.page_jobs import KEPT_HOURS, MAX_KEPT
 from gateway.files.download import stream
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import cases
@@ -19,19 +19,18 @@ router = Router(prefix=HERE)
 @router.get("/{job:code}")
 async def show_job(page: ThisPage, job: str) -> Response:
     found = await get_job(page, job)
-    status = found.record["status"]
-    if status == "done" and not found.description.is_file:
+    if found.state in ("saved", "attention"):
         return await _replay(page, found)
     headers = {"Cache-Control": "no-store"}
-    if status == "running":
+    if found.state == "running":
         headers["Refresh"] = "2"
-    return page.render("shared/page_job.html", headers=headers, job=found, kept_hours=KEPT_HOURS)
+    return page.render("shared/page_job.html", headers=headers, job=found, kept_hours=KEPT_HOURS, max_kept=MAX_KEPT)
 
 
 @router.get("/{job:code}/file", dependencies=[MayBeSaved])
 async def download_job_file(page: ThisPage, job: str) -> Response:
     found = await get_job(page, job)
-    if found.record["status"] != "done" or not found.description.is_file:
+    if found.state != "ready":
         raise NotFound("job", job)
     return await _replay(page, found)
 
@@ -41,7 +40,7 @@ async def discard_job(page: ThisPage, job: str) -> Response:
     await page.form()
     found = await get_job(page, job)
     await page.call_as_oneself(cases.discard_page_job, job)
-    return RedirectResponse(found.record["place"], 303)
+    return RedirectResponse(found.back, 303)
 
 
 async def _replay(page: Page, found: FoundJob) -> Response:

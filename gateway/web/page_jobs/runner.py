@@ -35,6 +35,11 @@ _MAX_PIECES: Final = 256
 Work = Callable[[], Awaitable[Response]]
 
 
+async def _never_disconnect() -> Message:
+    """ASGI's `receive` for a response that outlives its client's connection."""
+    return await asyncio.Future[Message]()
+
+
 class PageJob:
     """`place` is the path of the page that lists the job. `detail` tells it from the others there."""
 
@@ -59,6 +64,9 @@ class PageJob:
     def advance(self, count: int = 1) -> None:
         self._done = min(self._done + count, self._total)
 
+    def note_remaining(self, count: int) -> None:
+        self._done = max(0, self._total - count)
+
     async def send(self, response: StreamingResponse) -> Response:
         """Like `respond`, for work that is done while the body is read."""
 
@@ -69,14 +77,7 @@ class PageJob:
 
     async def respond(self, work: Work) -> Response:
         """The request's body must have been read."""
-        request = self._page.request
-        # these cannot use a progress page, so they wait for the response
-        if (
-            not is_browser(request.headers)
-            or is_head()
-            or is_by_ticket(request)
-            or self._page.channel is not WEB_CHANNEL
-        ):
+        if not self._can_show_progress():
             return await work()
         producer = asyncio.create_task(self._produce(work))
         try:
@@ -84,14 +85,23 @@ class PageJob:
             if producer.done():
                 producer.result()
                 return StreamingResponse(self._read_pieces(), self._description.status, self._headers)
-            # a double click aborts the first request
-            if self._description.again and await request.is_disconnected():
-                producer.cancel()
-                return Response(status_code=204)
-            job = await self._page.call_as_oneself(cases.begin_page_job, self._place, self._describe("running"))
+            return await self._move_to_background(producer)
         except BaseException:
             producer.cancel()
             raise
+
+    def _can_show_progress(self) -> bool:
+        request = self._page.request
+        if is_head() or is_by_ticket(request):
+            return False
+        return is_browser(request.headers) and self._page.channel is WEB_CHANNEL
+
+    async def _move_to_background(self, producer: asyncio.Task[None]) -> Response:
+        # A double click aborts the first request. Only a download may be dropped then, because it saves nothing.
+        if self._description.again and await self._page.request.is_disconnected():
+            producer.cancel()
+            return Response(status_code=204)
+        job = await self._page.call_as_oneself(cases.begin_page_job, self._place, self._describe("running"))
         task = asyncio.create_task(self._finish(job, producer))
         self._page.state.jobs.add(task)
         task.add_done_callback(self._page.state.jobs.discard)
@@ -101,8 +111,7 @@ class PageJob:
         request = self._page.request
         try:
             response = await self._handle_errors(work)
-            # the client's connection may end long before the response does
-            await response(request.scope, asyncio.Future, self._take)
+            await response(request.scope, _never_disconnect, self._take)
         finally:
             self._pieces.shutdown()
 
@@ -115,6 +124,7 @@ class PageJob:
             for error_class in type(error).__mro__:
                 if handle := request.app.exception_handlers.get(error_class):
                     response: Response = await handle(request, error)
+                    self._description.sign_in = response.headers.get("location", "")
                     return response
             raise
 
@@ -138,12 +148,7 @@ class PageJob:
         writer = asyncio.create_task(self._store(job, producer))
         status: Status = "interrupted"
         try:
-            while await self._is_wanted(job):
-                if writer.done():
-                    writer.result()
-                    status = "done"
-                    break
-                await asyncio.wait([writer], timeout=REPORT_SECONDS)
+            status = await self._watch(job, writer)
         except Exception:
             log.exception("the job %s (%s) has failed", job, self._description.kind)
         finally:
@@ -152,8 +157,21 @@ class PageJob:
             await asyncio.gather(producer, writer, return_exceptions=True)
             # without this report, the job counts as interrupted, and its file is removed when it expires
             with suppress(ServiceUnavailable, *STORE_ERRORS):
-                if not await self._report(job, status) or status != "done":
-                    await in_thread(self._page.state.files.store.remove, job)
+                await self._report_end(job, status)
+
+    async def _watch(self, job: str, writer: asyncio.Task[None]) -> Status:
+        """Report the progress until the response is stored, or nobody wants it any more."""
+        while await self._is_wanted(job):
+            if writer.done():
+                writer.result()
+                return "interrupted" if self._description.sign_in else "done"
+            await asyncio.wait([writer], timeout=REPORT_SECONDS)
+        return "interrupted"
+
+    async def _report_end(self, job: str, status: Status) -> None:
+        is_wanted = await self._report(job, status)
+        if status == "interrupted" or not is_wanted:
+            await in_thread(self._page.state.files.store.remove, job)
 
     async def _store(self, job: str, producer: asyncio.Task[None]) -> None:
         store = self._page.state.files.store

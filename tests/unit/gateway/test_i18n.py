@@ -365,7 +365,7 @@ def test_every_code_has_a_translation() -> None:
         *(f"granted-period.{period}" for period in get_args(Period)),
         *(f"job-kind.{kind}" for kind in get_args(job_description.Kind)),
         *(f"job-stage.{stage}" for stage in get_args(page_jobs.Stage)),
-        *(f"job-status.{status}" for status in get_args(page_jobs.Status)),
+        *(f"job-status.{status}" for status in get_args(job_description.State)),
         *(f"case-column.{column}" for column in cases_xlsx.COLUMNS),
         *(f"opinion-column.{column}" for columns in xlsx_exports.COLUMNS.values() for column in columns),
     }

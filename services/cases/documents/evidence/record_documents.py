@@ -100,11 +100,13 @@ def list_of_case(tx: Transaction, case: Case, form: Mapping[str, Any], purpose: 
     shown: list[CaseEvidence] = []
     for code, document in list_record_documents(item).items():
         described = describe(tx, *stored[code], case) if code in stored else None
-        if described is None or not (described["status"] == domain.USED or "objection" in described):
-            if not (is_staff and document.is_extra and code in asked):
-                continue
-            described = views.offered_view(document.source, tx.catalogue, [])
-        shown.append({**views.as_unchecked(described, []), "is_record": True, "is_from_register": True, "choices": []})
+        if described is not None and (described["status"] == domain.USED or "objection" in described):
+            record = described
+        elif is_staff and document.is_extra and code in asked:
+            record = views.offered_view(document.source, tx.catalogue, [])
+        else:
+            continue
+        shown.append({**views.as_unchecked(record, []), "is_record": True, "is_from_register": True, "choices": []})
     if is_staff and any("record" in view or "objection" in view for view in shown):
         access_log.log_access(tx, case, access.EVIDENCE, purpose)
     return shown

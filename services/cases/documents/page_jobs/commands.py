@@ -5,19 +5,16 @@ from __future__ import annotations
 import hashlib
 import json
 import uuid
-from typing import Any, Final
+from typing import Any
 
 from sqlalchemy import Row
 
 from chassis.domain.department_filter import Competence
-from chassis.domain.responses.page_jobs import JobReport, PageJob
+from chassis.domain.responses.page_jobs import MAX_KEPT, JobReport, PageJob
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.core.transaction import Transaction
 from services.cases.documents.page_jobs import store
-
-MAX_KEPT: Final = 10
-"""How many jobs one person keeps, because a batch of case files may have a gigabyte."""
 
 
 def begin_page_job(tx: Transaction, place: str, report: JobReport) -> str:
@@ -54,7 +51,14 @@ def list_page_jobs(tx: Transaction, place: str) -> list[PageJob]:
 
 def _identify(tx: Transaction) -> store.Owner:
     actor = tx.actor
-    rights = [sorted(actor.roles), Competence.of(actor), actor.region, actor.township, sorted(actor.represents)]
+    rights = [
+        sorted(actor.roles),
+        Competence.of(actor),
+        actor.region,
+        actor.hall,
+        actor.township,
+        sorted(actor.represents),
+    ]
     return store.Owner(actor.subject, hashlib.sha256(json.dumps(rights).encode()).hexdigest())
 
 

@@ -36,7 +36,8 @@ _UPDATE: Final = text(
 _DISCARD: Final = text(f"UPDATE page_jobs SET discard_at = 'epoch' WHERE {_IS_OWN} AND CAST(id AS text) = :id")
 _DISCARD_OLDEST: Final = text(
     "UPDATE page_jobs SET discard_at = 'epoch' WHERE id IN"
-    f" (SELECT id FROM page_jobs WHERE {_IS_OWN} ORDER BY started_at DESC, id OFFSET :kept)"
+    f" (SELECT id FROM page_jobs WHERE {_IS_OWN} AND (status <> 'running' OR heartbeat_at < :silent_since)"
+    " ORDER BY started_at DESC, id OFFSET :kept)"
 )
 _DISCARDED: Final = text("SELECT CAST(id AS text) FROM page_jobs WHERE discard_at <= :now LIMIT :most")
 _FORGET: Final = text("DELETE FROM page_jobs WHERE id = ANY (CAST(:ids AS uuid[]))")

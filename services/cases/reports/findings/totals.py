@@ -28,6 +28,8 @@ MAX_OUTCOMES: Final = 500
 
 # `newest` has the last new version of each item, and `counted` the cases that have ended, before and after it. Without
 # `MATERIALIZED`, PostgreSQL reads the totals of a whole year again for each finding
+# Outcomes are read only for the `:max_shown` largest findings. Those about counters are ranked apart, because the page
+# lists them under another subject (`gateway.usecases.monthly_findings`).
 _FINDINGS: Final = """
     WITH by_days AS (
         SELECT kind, item, what, days, {responsible} AS responsible, max(version) AS version,

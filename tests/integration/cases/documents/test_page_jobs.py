@@ -9,14 +9,14 @@ from datetime import timedelta
 import pytest
 from openpyxl import load_workbook
 
-from chassis.domain.responses.page_jobs import KEPT_HOURS
+from chassis.domain.responses.page_jobs import KEPT_HOURS, MAX_KEPT
 from gateway.files.upload_checks import Checker
 from gateway.pages.offers import upload
 from gateway.web.page_jobs import runner
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.city import empty_directory
 from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable, SignInTooOld
-from services.cases.documents.page_jobs import commands, store
+from services.cases.documents.page_jobs import store
 from services.cases.lists import export
 from tests.support.cases.attachments import Scanner
 from tests.support.cases.driver import Driver
@@ -102,6 +102,7 @@ def test_an_upload_shows_its_progress_and_is_found_again_at_another_gateway(city
     for place in (UPLOAD, "/department/offers"):
         assert f'href="{url}"' in other.get(place).text
     browser.finish()
+    assert "Saved" in browser.get(UPLOAD).text
     offer_list = id_of(other.get(url).headers["location"])
     assert city.read(offer_list)["row_count"] == 5
     assert "陈家村" not in str(city.sql("SELECT * FROM page_jobs"))
@@ -113,6 +114,7 @@ def test_the_errors_of_an_upload_are_its_outcome_and_are_stored_encrypted(browse
     shown = browser.get(url)
     assert (shown.status_code, shown.headers["cache-control"]) == (422, "no-store")
     assert "陈家村" in shown.text
+    assert "Needs your attention" in browser.get(UPLOAD).text
     [stored] = [found for found in browser.client.state.files.store.list_objects() if found.file_id == id_of(url)]
     assert stored.key_id
     assert browser.get(f"{url}/file").status_code == 404
@@ -145,6 +147,13 @@ def test_the_tables_of_cases_count_their_rows(city, editor, browser, monkeypatch
     assert f'href="{url}"' in browser.get("/cases/export").text
     browser.finish()
     assert load_workbook(io.BytesIO(browser.get(f"{url}/file").content)).active.max_row == 4
+
+
+def test_the_way_back_keeps_the_filters(browser):
+    url = browser.begin("GET", "/cases/export.xlsx?status=closed")
+    browser.finish()
+    assert 'href="/cases/export?status=closed"' in browser.get(url).text
+    assert browser.request("POST", url).headers["location"] == "/cases/export?status=closed"
 
 
 def test_the_table_of_granted_cases_counts_its_cases(city, editor):
@@ -240,11 +249,15 @@ def test_the_job_of_a_killed_gateway_is_interrupted_and_then_expires(cases_datab
     assert not city.sql("SELECT id FROM page_jobs WHERE CAST(id AS text) = :id", id=job)
 
 
-def test_only_staff_have_jobs_and_only_their_newest(city, editor):
+def test_only_staff_have_jobs_and_keep_the_running_and_the_newest(city, editor):
     with pytest.raises(NotPermitted):
         city.call("begin_page_job", "/", REPORT, actor=Actor("ann", "web"))
-    jobs = [city.call("begin_page_job", "/", REPORT, actor=editor) for _ in range(commands.MAX_KEPT + 1)]
-    assert [job["id"] for job in city.call("list_page_jobs", "/", actor=editor)] == jobs[:0:-1]
+    running = city.call("begin_page_job", "/", REPORT, actor=editor)
+    ended = []
+    for _ in range(MAX_KEPT + 1):
+        ended.append(city.call("begin_page_job", "/", REPORT, actor=editor))
+        city.call("report_page_job", ended[-1], REPORT | {"status": "done"}, actor=editor)
+    assert [job["id"] for job in city.call("list_page_jobs", "/", actor=editor)] == [*ended[:0:-1], running]
 
 
 def test_the_workbook_of_a_city_is_checked_and_saved_in_jobs(city):
@@ -274,4 +287,7 @@ def test_the_workbook_of_a_city_is_checked_and_saved_in_jobs(city):
         browser.client.state.rpc.answers["identity.import_staff"] = SignInTooOld()
         url = browser.begin("POST", WORKBOOK, files=files)
         browser.finish()
-        assert "fresh=true" in browser.get(url).headers["location"]
+        assert "Interrupted" in browser.get(WORKBOOK).text
+        shown = browser.get(url).text
+        assert "A part may have been saved" in shown
+        assert "fresh=true" in shown

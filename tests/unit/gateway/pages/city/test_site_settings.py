@@ -220,14 +220,14 @@ def test_a_preview_shows_the_logo_in_its_places_and_saves_nothing() -> None:
     assert set(operator.site) == {"logo", "colour"}
 
 
-def test_an_error_opens_its_section_and_the_checklist_that_of_the_privacy_notice() -> None:
+def test_an_error_opens_its_section_and_the_checklist_those_that_it_asks_for() -> None:
     def list_open_sections() -> list[str]:
         return re.findall(r' open>\s*<summary[^\n]*\s*<div[^>]*>\s*<div[^>]* id="site-(\w+)"', operator.page)
 
     operator = Operator()
     assert list_open_sections() == ["name", "look"]
     operator.page = operator.gateway.get(f"{HERE}?checklist").text
-    assert list_open_sections() == ["name", "look", "privacy"]
+    assert list_open_sections() == ["name", "look", "footer", "privacy"]
     assert operator.send({"link1-zh-Hans": "找错", "link1_url": "nowhere"}) == 422
     assert list_open_sections() == ["name", "look", "footer"]
 
