@@ -22,9 +22,12 @@
   // Safari sometimes sends a form for files without any content. If no file was chosen, send it like other forms. Then
   // restore the form, since people may come back to it.
   const WITH_FILES = "multipart/form-data";
+  // A preview carries its file in a hidden field. The gateway reads a megabyte of other forms, after percent-encoding.
+  const MAX_VALUE_LENGTH = 300000;
+  const carriesFile = (control) => (control.type === "file" ? control.files.length > 0 : control.value?.length > MAX_VALUE_LENGTH);
   window.addEventListener("submit", ({ target: form, submitter, defaultPrevented }) => {
     const [element, name] = submitter?.hasAttribute("formenctype") ? [submitter, "formenctype"] : [form, "enctype"];
-    const hasFile = [...form.elements].some((control) => control.type === "file" && control.files.length);
+    const hasFile = [...form.elements].some(carriesFile);
     if (defaultPrevented || hasFile || element.getAttribute(name) !== WITH_FILES) return;
     element.setAttribute(name, "application/x-www-form-urlencoded");
     setTimeout(() => element.setAttribute(name, WITH_FILES));

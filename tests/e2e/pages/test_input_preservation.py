@@ -287,3 +287,18 @@ def test_a_document_takes_several_files_at_once(browser, base, draft):  # noqa: 
         box = page.locator("#document-ground-proof")
         box.locator("input[multiple]").first.set_input_files([scan | {"name": name} for name in ("a.png", "b.png")])
         expect(box.locator("a[download]")).to_have_text(["a.png", "b.png"])
+
+
+@pytest.mark.parametrize(("length", "is_multipart"), [(10, False), (1_200_000, True)])
+def test_a_form_that_carries_a_large_file_in_a_field_stays_multipart(browser, base, length, is_multipart):  # noqa: F811
+    """The previews of workbooks and lists do that, and the gateway reads no other form of this size."""
+    add_form = """(length) => document.querySelector("main").insertAdjacentHTML("beforeend",
+        `<form method="post" action="/held" enctype="multipart/form-data">
+         <input type="hidden" name="sealed" value="${"x".repeat(length)}"><button id="send">.</button></form>`)"""
+    with visiting(browser, base) as page:
+        page.goto("/help")
+        page.route("**/held", lambda route: route.fulfill(status=204))
+        page.evaluate(add_form, length)
+        with page.expect_request("**/held") as sent:
+            page.locator("#send").click()
+        assert sent.value.headers["content-type"].startswith("multipart/") is is_multipart
