@@ -56,8 +56,8 @@ At = Annotated[Position, Depends(_read_position)]
 
 
 @router.get("")
-async def list_document_links(page: ThisPage, at: At, saved: bool = False, count: Count = 0) -> Response:
-    return await _show_list(page, at, notice=page.translate("links.saved", count=count) if saved else "")
+async def list_document_links(page: ThisPage, at: At, saved: bool = False, count: Count | None = None) -> Response:
+    return await _show_list(page, at, notice=describe_saved(page, count) if saved else "")
 
 
 @router.post("")
@@ -147,6 +147,12 @@ def _describe_parts_rule(page: Page) -> str:
     return page.translate("links.bad-parts", most=MAX_PARTS, limit=MAX_PART_NAME)
 
 
+def describe_saved(page: Page, count: int | None) -> str:
+    if count is None:
+        return page.translate("links.interrupted")
+    return page.translate("links.saved", count=count)
+
+
 async def publish(
     page: Page, at: Position, posted: FormData, show_list: Callable[[Page, Position, int, str], Awaitable[Response]]
 ) -> Response:
@@ -156,8 +162,9 @@ async def publish(
         try:
             batch = await page.call(cases.publish_document_links, progress.refusals)
         except ServiceUnavailable:
-            # the decision is saved, so an error page that asks to repeat it would mislead
-            break
+            # The decision is saved, so an error page that asks to repeat it would mislead. The count is unknown,
+            # because the call may still save its batch.
+            return RedirectResponse(at.url(saved=1), 303)
         published = batch["published"]
         progress.record(done=published + len(batch["refused"]), changed=published, refusals=list(batch["refused"]))
         if not batch["left"]:

@@ -20,7 +20,7 @@ from chassis.domain.responses.families import (
 )
 from gateway.http.lazy_routes import Router
 from gateway.pages.department import document_links
-from gateway.pages.department.document_links import Position, publish
+from gateway.pages.department.document_links import Position, describe_saved, publish
 from gateway.pages.department.item_opening import Count, PageNumber
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
@@ -48,8 +48,8 @@ At = Annotated[Position, Depends(_read_position)]
 
 
 @router.get("")
-async def list_families(page: ThisPage, at: At, saved: bool = False, count: Count = 0) -> Response:
-    return await _show_list(page, at, notice=page.translate("links.saved", count=count) if saved else "")
+async def list_families(page: ThisPage, at: At, saved: bool = False, count: Count | None = None) -> Response:
+    return await _show_list(page, at, notice=describe_saved(page, count) if saved else "")
 
 
 @router.post("")

@@ -76,6 +76,7 @@ def test_if_publishing_times_out_the_page_says_what_is_saved_and_offers_to_go_on
     assert response.status_code == 303
     page = city.pages.get(response.headers["location"]).text
     assert "已保存" in page
+    assert "更新了 0 个事项" not in page, "the call that timed out may still save its batch"
     assert "还有 2 个事项" in page
 
 
