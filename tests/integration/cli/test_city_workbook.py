@@ -9,6 +9,7 @@ from sqlalchemy import text
 
 from cli.commands.city_workbook import Databases
 from onehall.contracts.errors import ServiceUnavailable
+from services.identity.people.staff import bulk_import
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.city_workbooks import SHEETS, largest, workbook
 from tests.support.servers.command_line import call_command
@@ -69,6 +70,23 @@ def test_errors_save_nothing_and_repeating_finishes_an_import(city, tmp_path, ca
         "  林涛: user name lintao; department 数据局",
     ]
     assert count(identity_database, "accounts WHERE disabled_at IS NULL") == 2
+
+
+def test_an_import_goes_on_after_a_batch_that_was_saved_too_late(city, tmp_path, identity_database, monkeypatch):
+    working = Databases.import_staff
+    timeouts = [ServiceUnavailable("identity")]
+
+    async def time_out_once(self, rows, dry_run, disable_missing):
+        result = await working(self, rows, dry_run, disable_missing)
+        if timeouts and not dry_run:
+            raise timeouts.pop()
+        return result
+
+    monkeypatch.setattr(Databases, "import_staff", time_out_once)
+    monkeypatch.setattr(bulk_import, "BATCH", 1)
+    (tmp_path / "city.xlsx").write_bytes(workbook(**SHEETS))
+    assert city("import", str(tmp_path / "city.xlsx"))[0] == 0
+    assert count(identity_database, "accounts") == 2
 
 
 def test_leaders_come_from_the_sheet_with_their_region(city, tmp_path, identity_database):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, Final, Protocol
 
@@ -21,9 +22,11 @@ from onehall.contracts.city import (
     InUse,
     empty_directory,
 )
+from onehall.contracts.errors import ServiceUnavailable
 
 DIRECTORY_RULE: Final = "directory:"
 """The beginning of a rule of `cases`, which has its own messages."""
+_RETRIES: Final = 3
 _KINDS: Final = {"department": "departments", "hall": "halls"}
 
 
@@ -114,10 +117,19 @@ async def save(reviewed: Review, platform: Platform) -> None:
             raise Refused
     remaining = len(reviewed.staff)
     while remaining:
-        saved = await platform.import_staff(plan["staff"], False, reviewed.disables_missing)
+        saved = await _save_next_staff(reviewed, platform)
         if saved["errors"] or saved["remaining"] >= remaining:
             raise Refused
         remaining = saved["remaining"]
+
+
+async def _save_next_staff(reviewed: Review, platform: Platform) -> StaffImportResult:
+    """On a busy machine a call may time out and still save its batch. A retry is safe: it waits for that call's lock,
+    and saves only what still differs."""
+    for _ in range(_RETRIES):
+        with suppress(ServiceUnavailable):
+            return await platform.import_staff(reviewed.plan["staff"], False, reviewed.disables_missing)
+    return await platform.import_staff(reviewed.plan["staff"], False, reviewed.disables_missing)
 
 
 def _list_hidden_staff(plan: Plan) -> Iterator[Message]:

@@ -36,7 +36,7 @@ from services.identity.people.staff import bulk_store, commands, import_validati
 from services.identity.people.staff.import_matching import Known, Matching, choose_usernames, wished_usernames
 from services.identity.people.staff.import_validation import Person, error
 
-BATCH = 4_000
+BATCH = 2_000
 """How many differences one call saves, so that it ends well within the timeout of an RPC."""
 
 _ADDRESSES: tuple[StaffField, ...] = ("phone", "email")
