@@ -8,6 +8,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import suppress
 from functools import partial
 from typing import Final
+from urllib.parse import urlsplit
 
 from starlette.datastructures import Headers
 from starlette.responses import RedirectResponse, Response, StreamingResponse
@@ -23,6 +24,7 @@ from gateway.rpc.methods import cases
 from gateway.web.download_fallback import is_by_ticket
 from gateway.web.page import Page
 from gateway.web.page_jobs.description import HERE, PART, Description, Kind
+from gateway.web.redirects import came_from
 from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
@@ -79,6 +81,7 @@ class PageJob:
         """The request's body must have been read."""
         if not self._can_show_progress():
             return await work()
+        await self._discard_answered_job()
         producer = asyncio.create_task(self._produce(work))
         try:
             await asyncio.wait([producer], timeout=QUICK_SECONDS)
@@ -95,6 +98,13 @@ class PageJob:
         if is_head() or is_by_ticket(request):
             return False
         return is_browser(request.headers) and self._page.channel is WEB_CHANNEL
+
+    async def _discard_answered_job(self) -> None:
+        """If the form was on the stored page of an earlier job, such as a preview, that page is out of date now."""
+        path = urlsplit(came_from(self._page.request) or "").path
+        folder, _, job = path.rpartition("/")
+        if self._page.request.method == "POST" and folder == HERE:
+            await self._page.call_as_oneself(cases.discard_page_job, job)
 
     async def _move_to_background(self, producer: asyncio.Task[None]) -> Response:
         # A double click aborts the first request. Only a download may be dropped then, because it saves nothing.

@@ -19,6 +19,10 @@ from tests.support.servers.processes import SLOW
 _HEADERS = {"User-Agent": "Mozilla/5.0", "Accept": "text/html", "Accept-Language": "en", "Origin": BASE}
 
 
+def coming_from(path: str) -> dict[str, str]:
+    return _HEADERS | {"Referer": BASE + path}
+
+
 class JobBrowser:
     def __init__(self, client: GatewayClient, loop: asyncio.Runner, patch: pytest.MonkeyPatch) -> None:
         self.client = client

@@ -26,7 +26,7 @@ from tests.support.factories.id_numbers import new_id_number
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import make_gateway_client, web_session
 from tests.support.gateway.item_editing import ReplicaRpc
-from tests.support.gateway.page_jobs import browsing_jobs
+from tests.support.gateway.page_jobs import browsing_jobs, coming_from
 
 pytestmark = pytest.mark.slow
 
@@ -277,7 +277,8 @@ def test_the_workbook_of_a_city_is_checked_and_saved_in_jobs(city):
         browser.finish()
         [sealed] = re.findall(r'name="sealed" value="([^"]+)"', browser.get(check).text)
         browser.hold_at("identity.import_staff", 3)
-        url = browser.begin("POST", f"{WORKBOOK}/import", files={"sealed": (None, sealed)})
+        url = browser.begin("POST", f"{WORKBOOK}/import", files={"sealed": (None, sealed)}, headers=coming_from(check))
+        assert browser.get(check).status_code == 404, "the preview would still say that nothing is saved"
         browser.wait_for_progress(url, 2, 3)
         for place in (WORKBOOK, "/operator/city"):
             assert f'href="{url}"' in browser.get(place).text
@@ -289,5 +290,5 @@ def test_the_workbook_of_a_city_is_checked_and_saved_in_jobs(city):
         browser.finish()
         assert "Interrupted" in browser.get(WORKBOOK).text
         shown = browser.get(url).text
-        assert "A part may have been saved" in shown
+        assert "sign-in is too old" in shown
         assert "fresh=true" in shown
