@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 import uuid
-from typing import Any
+from typing import Any, Final
 
 from sqlalchemy import Row
 
@@ -16,10 +16,13 @@ from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.core.transaction import Transaction
 from services.cases.documents.page_jobs import store
 
+_ROLES: Final = frozenset({"officer", "supervisor", "editor", "operator"})
+"""The roles whose pages have long work."""
+
 
 def begin_page_job(tx: Transaction, place: str, report: JobReport) -> str:
     """`place` is the path of the page that lists the job."""
-    if not tx.actor.roles:
+    if _ROLES.isdisjoint(tx.actor.roles):
         raise NotPermitted("begin_page_job")
     job = str(uuid.uuid4())
     owner = _identify(tx)
