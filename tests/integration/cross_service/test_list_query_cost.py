@@ -571,6 +571,7 @@ OF_AREAS = {
         "list_form_materials",
         "list_guide_imports",
         "list_licence_changes",
+        "list_page_jobs",
         "list_paper_forms",
         "list_proposals_to_sign",
     ),

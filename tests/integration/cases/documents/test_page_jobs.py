@@ -21,6 +21,7 @@ from services.cases.lists import export
 from tests.support.cases.attachments import Scanner
 from tests.support.cases.driver import Driver
 from tests.support.cases.offers import EDITOR, ITEM, LAST_DAY, OfferDriver, Person
+from tests.support.checks.sql_counter import counting
 from tests.support.factories.city_workbooks import SHEETS, workbook
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.factories.sample_files import PDF
@@ -258,6 +259,16 @@ def test_only_staff_have_jobs_and_keep_the_running_and_the_newest(city, editor):
         ended.append(city.call("begin_page_job", "/", REPORT, actor=editor))
         city.call("report_page_job", ended[-1], REPORT | {"status": "done"}, actor=editor)
     assert [job["id"] for job in city.call("list_page_jobs", "/", actor=editor)] == [*ended[:0:-1], running]
+
+
+def test_the_list_of_jobs_needs_no_statement_per_job(cases_database, city, editor):
+    counts = []
+    for jobs in (1, 2, 3):
+        city.call("begin_page_job", "/", REPORT, actor=editor)
+        with counting(cases_database) as statements:
+            assert len(city.call("list_page_jobs", "/", actor=editor)) == jobs
+        counts.append(len(statements))
+    assert 0 < counts[2] == counts[1] <= counts[0]
 
 
 def test_the_workbook_of_a_city_is_checked_and_saved_in_jobs(city):
