@@ -29,8 +29,6 @@ from tests.support.servers.platforms import fresh
 PEOPLE: Final = 300_000
 MIN_PEOPLE: Final = 1_000
 MAX_UNITS: Final = 10
-_WITHOUT_AIM: Final = re.compile(r"/online-forms/\{file\}/review")
-"""The aim is for the pages that the journeys open. This one sets a city up, and compiles a print."""
 MAX_UNITS_WITHOUT_PROGRESS: Final = 500
 _IS_DOWNLOAD: Final = re.compile(r"\.(xlsx|csv|pdf|json)\b|/data/files")
 _SEEDING_TIMEOUT: Final = 2 * 3600
@@ -95,7 +93,7 @@ def _describe(name: str, cost: Cost) -> Result:
 
 def _choose_aim(name: str) -> int | None:
     # A password's hash is slow on purpose.
-    if name == CHECK_PASSWORD or _WITHOUT_AIM.search(name):
+    if name == CHECK_PASSWORD:
         return None
     if name == SIGN_SEVERAL or _IS_DOWNLOAD.search(name):
         return MAX_UNITS_WITHOUT_PROGRESS

@@ -23,9 +23,11 @@ _STANDARDS: Final = ["ua-1", "a-2a"]
 _NOT_IN_FONT = re.compile('the text `"(.+?)"` could not be displayed')
 _ESCAPED = re.compile(r"\\u\{([0-9a-f]+)\}")
 """Matches a character in an error of the compiler, which writes it by its number."""
-_DPI: Final = 220
+PRINT_DPI: Final = 220
 """The resolution of pages that are drawn as pictures, in dots per inch. Small print is clear on paper, and a page has
 about a quarter of a megabyte."""
+SCREEN_DPI: Final = 120
+"""For pages that are only looked at. They are drawn in a third of the time."""
 _MAX_ATTEMPTS: Final = 8
 """How often to try to make a document. After each failed attempt, one more character that no font has is replaced by
 its number. The limit is low, since a name has few such characters, and other documents have to wait."""
@@ -55,12 +57,12 @@ def render(data: dict[str, Any], template: Path) -> bytes:
     return _render(data, template)[0]
 
 
-def render_with_page_images(data: dict[str, Any], template: Path) -> tuple[bytes, list[bytes]]:
+def render_with_page_images(data: dict[str, Any], template: Path, dpi: int = PRINT_DPI) -> tuple[bytes, list[bytes]]:
     """Return the same PDF as `render`, and also a PNG of each page. The pictures are for a browser that prints the
     document but must not keep a file."""
     document, text = _render(data, template)
     with _LOCKS[template]:
-        drawn = _compiler(str(template)).compile(format="png", ppi=_DPI, sys_inputs={"said": text})
+        drawn = _compiler(str(template)).compile(format="png", ppi=dpi, sys_inputs={"said": text})
     return document, [drawn] if isinstance(drawn, bytes) else drawn
 
 

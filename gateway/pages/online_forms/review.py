@@ -18,6 +18,7 @@ from gateway.pages.online_forms.file_list import PATH
 from gateway.pages.online_forms.form_editing import FormEditing
 from gateway.pages.online_forms.reading import read_form
 from gateway.printing.forms.sample import describe_sample
+from gateway.printing.pdf import SCREEN_DPI
 from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.download_fallback import MayBeSaved
@@ -154,5 +155,5 @@ async def _draw_sample(page: Page, view: PaperFormView) -> list[str]:
     if any(not problem["is_warning"] for problem in view["problems"]):
         return []
     sample = await page.call_as_oneself(cases.get_paper_form_sample, view["file"])
-    pictures = await page.state.form_printer.draw_pages(describe_sample(sample))
+    pictures = await page.state.form_printer.draw_pages(describe_sample(sample), SCREEN_DPI)
     return [f"data:image/png;base64,{b64encode(picture).decode()}" for picture in pictures]

@@ -52,9 +52,9 @@ class FormPrinter:
     async def render(self, form: FormPrint) -> bytes:
         return await _in_thread(lambda: pdf.render(self._describe(form), templates.FORM))
 
-    async def draw_pages(self, form: FormPrint) -> list[bytes]:
+    async def draw_pages(self, form: FormPrint, dpi: int = pdf.PRINT_DPI) -> list[bytes]:
         """Return a PNG of each page."""
-        _, pages = await _in_thread(lambda: pdf.render_with_page_images(self._describe(form), templates.FORM))
+        _, pages = await _in_thread(lambda: pdf.render_with_page_images(self._describe(form), templates.FORM, dpi))
         return pages
 
     def _describe(self, form: FormPrint) -> dict[str, Any]:
