@@ -24,6 +24,7 @@ from gateway.web.page import Page, ThisPage
 from gateway.web.problems import describe_error
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable
+from onehall.contracts.region_code import RegionCode
 
 router = Router(prefix=REPORT)
 
@@ -87,8 +88,11 @@ async def _download(
 async def _load(page: Page, month: str, region: str) -> Report:
     """Raise `InvalidInput` only for the month, because nobody types a region."""
     rpc = page.rpc.by(page.actor)
+    where = RegionCode(region).short or None
+    if where is None and page.actor.is_leader:
+        where = page.actor.leader_region
     try:
-        return await load_report(rpc, month.strip(), region, page.translate, page.state.zone)
+        return await load_report(rpc, month.strip(), where, page.translate, page.state.zone)
     except InvalidInput as error:
         if error.faults[0]["pointer"] == "/region":
             raise NotFound("region") from None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -12,6 +13,8 @@ from zoneinfo import ZoneInfo
 from chassis.domain.rating_publication import find_completion
 from chassis.domain.responses.case_report import CaseFigures, CaseReport, Comparison, DepartmentRow, ReportFinding
 from chassis.domain.responses.rating_report import MonthRatings, RatingFigures, RatingReport
+from chassis.domain.working_days import add_months, day_of
+from chassis.util import clock
 from gateway.i18n import Catalogue
 from gateway.pages.report.figures import EXTERNAL, SHOWN, Figure, MonthFigures
 from gateway.rpc.calls import Calls, InternalError
@@ -185,14 +188,20 @@ class Report:
         )
 
 
-async def load_report(rpc: Calls, month: str, region: str, translate: Catalogue, zone: ZoneInfo) -> Report:
-    """`cases` is asked first, because it decides who may read which region, and what an empty argument stands for."""
-    counted = await rpc.call(cases.get_case_report, month or None, region or None)
+async def load_report(rpc: Calls, month: str, region: str | None, translate: Catalogue, zone: ZoneInfo) -> Report:
+    """Without `month`, load the last whole one. Both services check the caller, so they are asked at the same time."""
+    month = month or f"{add_months(day_of(clock.now()), -1):%Y-%m}"
+    counted, ratings = await asyncio.gather(
+        rpc.call(cases.get_case_report, month, region), _load_ratings(rpc, month, region)
+    )
     this_month = f"{datetime.fromisoformat(counted['as_of']).astimezone(zone):%Y-%m}"
     if counted["month"] > this_month:
         raise InvalidInput([Fault(pointer="/month", rule="monthBegun", value=this_month)])
-    try:
-        ratings = await rpc.call(rating.get_rating_report, counted["month"], counted["region"])
-    except ServiceUnavailable, InternalError:
-        ratings = None
     return Report(counted, ratings, this_month, translate)
+
+
+async def _load_ratings(rpc: Calls, month: str, region: str | None) -> RatingReport | None:
+    try:
+        return await rpc.call(rating.get_rating_report, month, region)
+    except ServiceUnavailable, InternalError:
+        return None

@@ -8,7 +8,6 @@ from datetime import date
 from typing import Any, Final, cast
 
 from chassis.domain.responses.case_report import HISTORY_MONTHS, CaseReport, DepartmentRow, RegionRow, ReportFinding
-from chassis.domain.working_days import day_of
 from chassis.messaging.event_history import after
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
@@ -34,14 +33,16 @@ from services.cases.rules.validation import field_error, require_text
 _ACTION: Final = "get_case_report"
 
 
-def get_report(tx: Transaction, month: object = None, region: object = None) -> CaseReport:
+def get_report(tx: Transaction, month: object, region: object = None) -> CaseReport:
     """Return a month beside the one before it, and the totals of the year that ends with it.
 
-    `month` is one such as `2026-11`; the default is the last whole month. Leaders get their region, or a part of it
-    that they name. Operators get any region, and by default all. Raise `NotPermitted` for anybody else.
+    `month` is one such as `2026-11`. Leaders get their region, or a part of it that they name. Operators get any
+    region, and by default all. Raise `NotPermitted` for anybody else.
     """
     where = _choose_region(tx.actor, region)
-    current = read_month(month, "/month") or after(day_of(tx.now).replace(day=1), -1)
+    current = read_month(month, "/month")
+    if current is None:
+        raise InvalidInput([field_error("/month", "format", "month")])
     previous = after(current, -1)
     area = code_prefix(where) if where else None
     months = [after(current, -ago) for ago in reversed(range(HISTORY_MONTHS))]

@@ -337,16 +337,16 @@ def test_townships_add_up_to_their_district_and_districts_to_the_city(city):
 
 
 def test_the_report_is_for_leaders_within_their_region_and_for_operators(city):
-    assert get_report(city.tx(OPERATOR))["month"] == "2026-02"
+    assert get_report(city.tx(OPERATOR), "2026-02")["month"] == "2026-02"
     assert city.report(f"{DISTRICT}000")["region"] == DISTRICT
     supervisor = replace(city.officer, roles=("officer", "supervisor"))
     for actor in (supervisor, city.citizen, leader(None), replace(leader(CITY), act="agent"), SYSTEM):
         with pytest.raises(NotPermitted):
-            get_report(city.tx(actor))
+            get_report(city.tx(actor), "2026-02")
     for region in (CITY, OTHER_DISTRICT, "650000"):
         with pytest.raises(NotPermitted):
-            get_report(city.tx(leader(DISTRICT)), None, region)
-    for arguments in (("2026-13",), (None, "6501"), (None, 5)):
+            get_report(city.tx(leader(DISTRICT)), "2026-02", region)
+    for arguments in (("2026-13",), (None,), ("2026-02", "6501"), ("2026-02", 5)):
         with pytest.raises(InvalidInput):
             get_report(city.tx(leader(CITY)), *arguments)
 

@@ -2,11 +2,13 @@
 
 import io
 import re
+from datetime import UTC, datetime
 
 import pytest
 from openpyxl import load_workbook
 from pypdf import PdfReader
 
+from chassis.util import clock
 from gateway.rpc.calls import InternalError
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from tests.support.gateway.leader_report import (
@@ -38,6 +40,11 @@ RATED = rating_report(
 )
 
 
+@pytest.fixture(autouse=True)
+def in_december(monkeypatch):
+    monkeypatch.setattr(clock, "now", lambda: datetime(2026, 12, 5, 1, tzinfo=UTC))
+
+
 def open_page(cases=BUSY, rated=RATED, query=""):
     return as_leader(cases, rated)[1].get(f"/report{query}").text
 
@@ -67,15 +74,13 @@ def read_scale(page, name):
     return re.search(r'oh-line__scale"><span>(.*?)</span><span>(.*?)<', read_tile(page, name)).groups()
 
 
-def test_ratings_are_those_of_the_month_and_region_that_cases_has_chosen():
+@pytest.mark.parametrize(
+    ("query", "asked"), [("", ("2026-11", "511600")), ("?month=2026-10&region=511602000", ("2026-10", "511602"))]
+)
+def test_cases_and_ratings_are_of_one_month_and_region_by_default_the_last_and_ones_own(query, asked):
     rpc, gateway = as_leader()
-    assert "广安市政务服务工作报告" in gateway.get("/report").text
-    assert rpc.of("cases.get_case_report") == [(None, None)]
-    assert rpc.of("rating.get_rating_report") == [("2026-11", "511600")]
-
-    rpc, gateway = as_leader(case_report(region=None, regions=[region("511602001", named("浓洄街道", "Nonghui"))]))
-    gateway.get("/report")
-    assert rpc.of("rating.get_rating_report") == [("2026-11", None)]
+    assert "广安市政务服务工作报告" in gateway.get(f"/report{query}").text
+    assert rpc.of("cases.get_case_report") == rpc.of("rating.get_rating_report") == [asked]
 
 
 def test_bad_care_homes_are_a_problem_and_the_totals_say_that_they_lack_them():
@@ -382,13 +387,12 @@ def test_an_incomplete_report_says_so_and_becomes_no_file(cases, rated, warning)
     ],
 )
 def test_without_the_cases_there_is_no_report(error, status):
-    rpc, gateway = as_leader(error)
+    _, gateway = as_leader(error)
     assert [gateway.get(f"/report{kind}?region=x").status_code for kind in ("", ".pdf", ".xlsx")] == [status] * 3
-    assert rpc.of("rating.get_rating_report") == []
 
 
 def test_a_month_that_has_not_begun_is_refused():
-    _, gateway = as_leader(lambda month, _region: case_report(month=month or "2026-11"))
+    _, gateway = as_leader(lambda month, _region: case_report(month=month))
     response = gateway.get("/report?month=2027-01")
     assert response.status_code == 422
     assert "请填写 2026-12 或更早的月份" in response.text
