@@ -9,7 +9,7 @@ from services.cases.city import commands, queries
 from tests.chaos.support.faults import stopped
 from tests.support.servers.processes import wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 HALL = "chengdu-centre"
 """The hall of `officer5`."""

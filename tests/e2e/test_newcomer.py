@@ -114,6 +114,7 @@ def verify_certificate(newcomer: Newcomer) -> None:
 
 @pytest.mark.slow
 @pytest.mark.timeout(600)
+@pytest.mark.long
 def test_the_tour_works_and_stays_in_english(browser: Browser, base: str, platform: Platform) -> None:
     """The broker keeps running here: `tests/chaos/test_platform_page.py` plays the outage."""
     assert run_summary(platform).endswith(f"{base}/tour")

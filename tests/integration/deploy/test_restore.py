@@ -128,6 +128,7 @@ def copy_through_other_storage(backup: Path) -> Path:
     return copy
 
 
+@pytest.mark.long
 def test_a_copy_through_a_bucket_and_a_file_manager_is_restored(site: Restorable) -> None:
     saved, _ = work_around_a_backup(site)
     copy = copy_through_other_storage(site.backup)
@@ -137,6 +138,7 @@ def test_a_copy_through_a_bucket_and_a_file_manager_is_restored(site: Restorable
     assert not list(site.backup.parent.glob("installation/**/Thumbs.db"))
 
 
+@pytest.mark.long
 def test_a_backup_of_an_unmounted_disk_is_not_good(site: Restorable, tmp_path: Path) -> None:
     site.upload()
     site.upload()
