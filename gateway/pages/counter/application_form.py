@@ -77,7 +77,8 @@ DOCUMENTS: Final = "_paper"
 """The name of the hidden fields with the codes of all documents that the clerk has to look at before accepting the
 case."""
 PHOTO: Final = "_photo"
-"""The name of the hidden field with the code of the photo that the clerk has to take before accepting the case."""
+"""The name of the hidden field with the code of the photo. If it is required, the clerk has to take it before accepting
+the case."""
 EVERY_DOCUMENT: Final = "_every_paper"
 SEEN_REPEATS: Final = "_repeat"
 """The name of the hidden fields with the numbers of cases of which the page has warned the clerk, because they have the
@@ -262,13 +263,25 @@ def _documents_in(posted: FormData) -> list[str]:
     return [str(code)[:64] for code in posted.getlist(DOCUMENTS) if code not in absent]
 
 
-def _document_errors(page: Page, posted: FormData, ticks: Ticks) -> dict[str, str]:
+def _document_errors(
+    page: Page, item: dict[str, Any], form: FilledForm, posted: FormData, ticks: Ticks
+) -> dict[str, str]:
     """Return what the clerk still has to do before they can accept the case, by the codes of the documents: look at an
     original, or take the photo that the certificate shows. If there is anything, the form is not filed."""
     there = {*ticks.seen, *ticks.declarations, *ticks.consents}
     errors = {code: page.translate("counter.look-at") for code in _documents_in(posted) if code not in there}
     photo = text_in(posted, PHOTO)[:64]
-    return errors | ({photo: page.translate("counter-photo.needed")} if photo and not page.upload_results else {})
+    if photo and not page.upload_results and _is_required(item, form, photo):
+        errors[photo] = page.translate("counter-photo.needed")
+    return errors
+
+
+def _is_required(item: dict[str, Any], form: FilledForm, code: str) -> bool:
+    """An answer on the same page may have made the document necessary."""
+    for document in Form.of(conditional_documents.unresolved(item)).documents_for(form.content):
+        if document.code == code:
+            return bool(document.described["required"])
+    return False
 
 
 async def _check_before_filing(
@@ -278,7 +291,7 @@ async def _check_before_filing(
     a photo, or check implausible answers or other cases with the same answers. Implausible answers and other cases stop
     the filing only once."""
     ticks = _ticks_in(posted)
-    errors = _document_errors(page, posted, ticks) if text_in(posted, "wish") == ACCEPT else {}
+    errors = _document_errors(page, item, form, posted, ticks) if text_in(posted, "wish") == ACCEPT else {}
     form = form.with_errors(for_whom.list_unanswered(posted, form.content)).with_unseen_warnings(posted)
     is_lacking = bool(errors) or form.has_faults or (are_refused(page) and not is_gone(page))
     repeats = await _repeats(page, draft, item, form)
@@ -412,7 +425,7 @@ def _page(
         unchosen=conditional_documents.list_unchosen(Form.of(rules), opened.draft["form"]),
         document_offers=describe_offers(page, opened.found, at),
         papers=[each for each in lacking if not each["is_printed"]],
-        photo=next((each for each in lacking if each["is_printed"] and each["is_required"]), None),
+        photo=next((each for each in lacking if each["is_printed"]), None),
         seen=ticks.seen,
         # what was shown or agreed to in one visit does not count in the next
         ticks_key=uuid.uuid5(uuid.NAMESPACE_OID, f"{page.signed_in.secret} {opened.address}"),

@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
+from onehall.contracts.questions import conditional_documents
 from tests.support.gateway.applicant_client import EN, FakeDraft
 from tests.support.gateway.counter import FORM, filing, serving
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, documents_of
@@ -40,6 +41,19 @@ def test_the_counter_takes_the_photo_or_only_submits() -> None:
     assert translate("counter-photo.needed") in refused.text
     assert rpc.of("cases.submit_application") == []
     assert filing(rpc, gateway, wish="submit").status_code == 303
+
+
+@pytest.mark.parametrize(("ground", "status"), [("home", 422), ("study", 303)])
+def test_the_counter_takes_a_photo_that_an_answer_on_the_same_page_asks_for(ground: str, status: int) -> None:
+    card = CARD | {"documents": [PHOTO | {"only_if": {"ground": ["home"]}}]}
+    card["result"] = CARD["result"] | {"photo_is_added": True}
+    lacking = documents_of({"code": "photo", "types": ["jpeg"]})
+    draft = FakeDraft(conditional_documents.resolve(card, {"ground": "study"}), documents=lacking)
+    rpc, gateway = serving(**draft.answers)
+    assert 'type="file" id="file-photo"' in gateway.get(FORM).text
+    filed = filing(rpc, gateway, wish="accept", ground=ground)
+    assert filed.status_code == status
+    assert (translate("counter-photo.needed") in filed.text) == (ground == "home")
 
 
 def test_without_the_photo_the_page_asks_for_it_instead_of_approving() -> None:
