@@ -10,7 +10,7 @@ from chassis.domain.case_outcome import UNAPPROVED
 from chassis.domain.responses.case_file import CaseFile
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
-from gateway.pages.cases import action_forms, status_text
+from gateway.pages.cases import action_forms, status_text, workflow_steps
 from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import document_names
@@ -41,12 +41,14 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
     contacts = file["contacts"]
     code = code_of(page, file["case"])
     title = _title_of(file)
+    step = workflow_steps.current_of(file, page.translate)
     return page.render(
         "counter/receipt.html",
         case=file["case"],
         title=title,
         is_accepted=title != _TITLES["submitted"],
         has_failed=file["case"].get("outcome") in UNAPPROVED,
+        awaits_visit=step is not None and step.is_visit and step.is_awaited,
         stands=status_text.for_applicant(file, page.translate),
         papers=_document_names(file, page.translate),
         needed=_list_needed(file, page.translate),

@@ -334,6 +334,21 @@ def test_the_receipt_reminds_the_clerk_of_documents_for_another_region(papers: s
     assert "will start when" not in page
 
 
+@pytest.mark.parametrize("is_awaited", [True, False])
+def test_an_awaited_visit_is_recorded_on_the_receipt_before_it_is_printed(is_awaited: bool) -> None:
+    item = FILE["item"] | {"steps": [{"code": "visit", "name": {"en": "Visit"}, "in_person": True}]}
+    steps = {"current": "visit", "is_awaited": is_awaited}
+    file = FILE | {"case": CASE | {"status": "accepted", "step": "visit"}, "item": item, "steps": steps}
+    rpc, gateway = serving(**{"cases.get_case_file": file})
+    receipt = "/hall/visit/cases/OH-1/receipt"
+    page = gateway.get(receipt, headers=EN).text
+    assert ('value="record_visit"' in page) == is_awaited
+    if is_awaited:
+        fields = Filled(page, "visit").fields | {"action": "record_visit"}
+        assert gateway.post("/hall/visit/cases/OH-1/next", data=fields).headers["location"] == receipt
+        assert [call[:2] for call in rpc.of("cases.act_on_case")] == [("OH-1", "finish_step")]
+
+
 def test_the_receipt_has_number_code_and_office_on_one_page() -> None:
     case = CASE | {"progress_code": "abcd-efgh-jkmn", "status": "accepted"}
     _, gateway = serving(**{"cases.get_case_file": FILE | {"case": case}})
