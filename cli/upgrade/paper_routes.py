@@ -1,4 +1,5 @@
-"""Records for approvals that are not delivered yet whether their paper goes by post, or to the hall of another region.
+"""Records for approvals that are not delivered yet whether they have a paper, and whether it goes by post or to the
+hall of another region.
 
 Releases up to 1.0 did not store this, and sent every applicant to the hall. The choice of the post is in the encrypted
 form, so a migration cannot read it.
@@ -15,7 +16,7 @@ from cli.upgrade.conversion import BATCH_SIZE, Batch
 from onehall.contracts.collection import POST, READY, TO_SEND, Collection
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.collection import has_chosen_post, route_to_hall
+from services.cases.documents.results.collection import asks_for_delivery, has_chosen_post, route_to_hall
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import RESULT_UNDER_WAY
 
@@ -27,7 +28,7 @@ _UNDELIVERED: Final = text(
     ORDER BY number LIMIT :most
     """
 )
-_ROUTE: Final = text("UPDATE cases SET collection = :collection WHERE number = :number")
+_ROUTE: Final = text("UPDATE cases SET collection = :collection, has_paper = :has_paper WHERE number = :number")
 
 
 class RoutePapers(CasesConversion):
@@ -42,8 +43,9 @@ class RoutePapers(CasesConversion):
         forms = cases.load_readable_forms(tx, numbers)
         for case in cases.load_cases(tx.session, numbers).values():
             collection = _find_route(tx, case, is_by_post=has_chosen_post(forms.get(case.number, {})))
-            if collection != case.collection:
-                tx.session.execute(_ROUTE, {"number": case.number, "collection": collection})
+            has_paper = asks_for_delivery(tx.item(case.item, case.item_version))
+            if collection != case.collection or has_paper != case.has_paper:
+                tx.session.execute(_ROUTE, {"number": case.number, "collection": collection, "has_paper": has_paper})
         return Batch(numbers[-1], len(numbers))
 
 

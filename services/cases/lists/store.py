@@ -63,7 +63,7 @@ conditions of the indexes `cases_unreached` and `cases_to_call`."""
 IN_APPLICANTS_STEP: Final = "in-applicants-step"
 """A state by which only worklists filter."""
 TO_PREPARE: Final = "to-prepare"
-"""Another such state: a paper has to be sent, or an automatic approval may have one, which no officer has seen."""
+"""Another such state: a paper has to be sent or announced, or an automatic approval may have one."""
 # Where there is no paper, staff do nothing, so only time ends this. It also limits what is read of `cases_automatic`.
 _UNSEEN_PAPER: Final = f"""
     is_automatic AND number >= to_char(CAST(:today AS date) - 30, 'YYYYMMDD')
@@ -73,8 +73,10 @@ _UNSEEN_PAPER: Final = f"""
 _UNSENT_PAPER: Final = f"""
     collection IN ({_listed(TO_DISPATCH)}) AND delivered_by IS NULL AND papers IS DISTINCT FROM '{RESULT_UNDER_WAY}'
 """
+# this is the condition of the index `cases_to_announce`
+_UNANNOUNCED_PAPER: Final = f"has_paper AND collection = '{UNANNOUNCED}' AND delivered_by IS NULL"
 MAY_NEED_PAPER: Final = f"""(
-    ({_UNSEEN_PAPER} OR {_UNSENT_PAPER}) AND decision = 'approved'
+    ({_UNSEEN_PAPER} OR {_UNSENT_PAPER} OR {_UNANNOUNCED_PAPER}) AND decision = 'approved'
     AND EXISTS (SELECT FROM results WHERE results.number = cases.number AND results.status = 'valid' OFFSET 0)
 )"""
 _STATES: Final = {

@@ -158,7 +158,7 @@ def list_work(
     - `WAITING` has cases that wait for the applicant, and `ESCALATED` those that were escalated to the supervisors.
       `TO_CALL` has those whose applicant a message has not reached, also closed ones (`casework.applicant_contact`).
       These are in the order of their deadlines.
-    - `TO_PREPARE` has papers that must be sent, and automatic approvals whose collection is not announced, the newest
+    - `TO_PREPARE` has papers that must be sent or announced, and automatic approvals that may have one, the newest
       first.
     - `TO_ERASE` has the cases in which an erasure waits (`services.cases.casework.erasure`).
     - `TO_CHECK` has approved cases with unchecked declarations (`services.cases.documents.declarations`).

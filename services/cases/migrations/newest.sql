@@ -661,6 +661,7 @@ CREATE TABLE cases (
     held_until date,
     signing_floor integer DEFAULT 1 NOT NULL,
     is_proposed boolean DEFAULT false NOT NULL,
+    has_paper boolean DEFAULT false NOT NULL,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -2079,7 +2080,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0195');
+INSERT INTO alembic_version VALUES ('0196');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2732,6 +2733,8 @@ CREATE INDEX cases_plain ON cases USING btree (number) WHERE ((form IS NOT NULL)
 CREATE INDEX cases_proposed ON cases USING btree (department, due_on, number) WHERE is_proposed;
 
 CREATE INDEX cases_tentative ON cases USING btree (number) WHERE is_due_tentative;
+
+CREATE INDEX cases_to_announce ON cases USING btree (department, number) WHERE (has_paper AND (collection = 'unannounced'::text) AND (delivered_by IS NULL));
 
 CREATE INDEX cases_to_call ON cases USING btree (department) WHERE (call_task = 'open'::text);
 

@@ -80,7 +80,8 @@ def allow_encrypted_forms(session: Session) -> None:
         " CREATE TABLE case_texts (key text PRIMARY KEY, number text NOT NULL, content bytea);"
         " ALTER TABLE cases ALTER form DROP NOT NULL, ALTER request_digest SET DEFAULT '', ADD held_licence text,"
         " ADD promised_extension integer NOT NULL DEFAULT 0, ADD statutory_extension integer NOT NULL DEFAULT 0,"
-        " ADD signing_floor integer NOT NULL DEFAULT 1, ADD is_proposed boolean NOT NULL DEFAULT false;"
+        " ADD signing_floor integer NOT NULL DEFAULT 1, ADD is_proposed boolean NOT NULL DEFAULT false,"
+        " ADD has_paper boolean NOT NULL DEFAULT false;"
         " CREATE FUNCTION signing_revision_of(text) RETURNS text LANGUAGE sql AS 'SELECT NULL'"
     )
     (file,) = (_SERVICES / "cases" / "migrations" / "versions").glob("????_results_of_cases.py")

@@ -48,6 +48,11 @@ def has_chosen_post(answers: Mapping[str, Any]) -> bool:
     return bool(answers.get("delivery") == "post")
 
 
+def asks_for_delivery(item: ServiceItem) -> bool:
+    """Only a paper can be collected or posted, so the question promises one, even if it is left unanswered."""
+    return "delivery" in item.form.questions
+
+
 def route_to_hall(places: Places, item: ServiceItem, case: Case, collection: Collection | None) -> Collection | None:
     """A paper that is ready at the approval is ready at the deciding office, and not at the hall of another region."""
     if collection is not None or "counter" not in item.procedure.delivery or not is_collected_elsewhere(places, case):
@@ -64,6 +69,7 @@ def add_collection(places: Places, item: ServiceItem, draft: Draft, approval: Ch
     edits = draft.entries.edits
     if item.is_generated and draft.basis.approval.effect is None and edits and edits.payment:
         collection = PAYMENT
+    approval = replace(approval, case=replace(approval.case, has_paper=asks_for_delivery(item)))
     return end_with(approval, route_to_hall(places, item, approval.case, collection))
 
 

@@ -124,6 +124,8 @@ class Case:
     question: str | None = None
     call_task: str | None = None
     collection: Collection | None = None
+    has_paper: bool = False
+    """Whether its approval is known to have a paper. An `unannounced` collection alone leaves that open."""
     is_automatic: bool = False
     """Whether it was approved automatically at its filing. This stays true if an officer reopens it."""
     referral_reasons: str | None = None

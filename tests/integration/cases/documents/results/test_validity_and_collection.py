@@ -5,6 +5,7 @@ from datetime import timedelta
 import pypdfium2
 import pytest
 
+from cli.upgrade.paper_routes import RoutePapers
 from gateway.i18n import CATALOGUES
 from gateway.official_seals.seal_position import position_of
 from gateway.printing import pdf, templates
@@ -137,6 +138,25 @@ def test_people_are_asked_to_come_when_the_office_says_so(cases_database):
     assert permit.printed() == before
     with pytest.raises(ActionNotAllowed):
         permit.act("announce_collection")
+
+
+@pytest.mark.parametrize("answers", [{"delivery": "hall"}, {}], ids=["chosen", "unanswered"])
+def test_a_card_that_is_to_be_collected_waits_in_the_worklist_until_it_is_announced(cases_database, answers):
+    delivery = {"title": "领取方式", "optional": True, "choices": {"hall": "自行领取", "post": "邮寄"}}
+    card = Permit(cases_database, {"collection": "announced"}, asks={"领取": {"delivery": delivery}}, example=answers)
+
+    def is_listed():
+        work = card.call("list_work", "to-prepare", None, 100, None, actor=card.dan)
+        assert work["counts"]["to-prepare"] == len(work["items"])
+        return card.number in [row["number"] for row in work["items"]]
+
+    card.approve_anyway()
+    assert is_listed()
+    card.sql("UPDATE cases SET has_paper = false WHERE number = :number", number=card.number)
+    card.do(RoutePapers.convert, str(int(card.number) - 1))
+    assert is_listed(), "an upgrade finds those of earlier releases"
+    card.act("announce_collection")
+    assert not is_listed()
 
 
 def test_whoever_was_phoned_about_the_decision_is_phoned_again(cases_database):
