@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import statistics
 import time
 import uuid
 from collections.abc import Callable, Iterator
@@ -18,6 +19,7 @@ from bench.support.bystander import Bystander
 from bench.support.case_copies import copy_case
 from bench.support.results_table import Result
 from chassis.db.database import Database
+from chassis.domain.responses.offers import MAX_ROWS
 from chassis.domain.working_days import day_of
 from chassis.util import clock
 from chassis.util.pagination import encode
@@ -36,6 +38,7 @@ _GROWTH: Final = 10
 _CASES: Final = 10_000
 _DAYS: Final = 20
 _OFFERS: Final = 5_000
+_MAX_UNITS: Final = 10
 _STAFF: Final = 5_000
 _BROWSER: Final = {"User-Agent": "Mozilla/5.0"}
 _TIMEOUT: Final = 600
@@ -58,6 +61,7 @@ def measure(platform: Platform) -> Iterator[Result]:
         yield from _compare(bystander, f"a workbook of {_CASES:,} granted cases", partial(_export, pages), _DAYS)
     with browsing(base, "editor") as pages:
         yield from _compare(bystander, f"a list of {_OFFERS:,} offers", partial(_upload_offers, pages), _OFFERS)
+        yield _time_list_page(pages)
     with browsing(base, "operator") as pages:
         name = f"a dry run of {guide_list.GUIDES:,} guides"
         yield from _compare(bystander, name, partial(_check_guides, pages), guide_list.GUIDES)
@@ -66,7 +70,7 @@ def measure(platform: Platform) -> Iterator[Result]:
         )
 
 
-def _compare(bystander: Bystander, name: str, work: Callable[[int], None], size: int) -> Iterator[Result]:
+def _compare(bystander: Bystander, name: str, work: Callable[[int], object], size: int) -> Iterator[Result]:
     # the first run loads modules, templates and fonts
     work(1)
     small = bystander.observe(partial(work, size // _GROWTH))
@@ -103,11 +107,23 @@ def _export(pages: httpx2.Client, days: int) -> None:
     _download(pages, "/work/granted/export.xlsx", asked)
 
 
-def _upload_offers(pages: httpx2.Client, count: int) -> None:
+def _time_list_page(pages: httpx2.Client) -> Result:
+    url = _upload_offers(pages, MAX_ROWS)
+    views = []
+    homes = []
+    for line in range(0, MAX_ROWS, MAX_ROWS // 20):
+        views.append(pages.get(url, params={"line": line}).raise_for_status().elapsed.total_seconds())
+        homes.append(pages.get("/").raise_for_status().elapsed.total_seconds())
+    units = statistics.median(views) / statistics.median(homes)
+    return Result.at_most(f"the page of a list of {MAX_ROWS:,} offers, in home pages", units, _MAX_UNITS, "{:.1f}")
+
+
+def _upload_offers(pages: httpx2.Client, count: int) -> str:
+    """Return the URL of the list."""
     sheet = "姓名,身份证号,补贴金额\n" + "".join(f"陈大山,{new_id_number()},600\n" for _ in range(count))
     typed = {"title": "冬季", "last_day": str(day_of(clock.now()) + timedelta(days=30)), "key": str(uuid.uuid4())}
     files = {"file": ("list.csv", sheet.encode())}
-    _wait_for(pages, "POST", f"/department/offers/new/{offers.ITEM}", data=typed, files=files)
+    return str(_wait_for(pages, "POST", f"/department/offers/new/{offers.ITEM}", data=typed, files=files).url)
 
 
 def _check_guides(pages: httpx2.Client, count: int) -> None:

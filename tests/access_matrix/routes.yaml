@@ -501,6 +501,7 @@ routes:
   GET /department/offers/new/{code}/blank.xlsx: {names: listed-item}
   GET /department/offers/{offer_list}: {names: offer-list}
   POST /department/offers/{offer_list}: {names: offer-list}
+  POST /department/offers/{offer_list}/check: {names: offer-list}
   GET /department/offers/{offer_list}/export.xlsx: {names: offer-list}
   GET /department/offers/{offer_list}/cancel: {names: offer-list}
   POST /department/offers/{offer_list}/cancel: {names: offer-list}

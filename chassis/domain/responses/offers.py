@@ -80,7 +80,6 @@ class OfferRow(TypedDict):
     case: str | None
     is_available: bool
     has_account: bool
-    is_repeated: bool
     listed: list[Field]
 
 
@@ -95,21 +94,20 @@ class ExportedRow(OfferRow):
 
 
 class Overlap(TypedDict):
+    """Another list that can still grant the people in these lines."""
+
     title: str
-    rows: int
-    first_lines: list[int]
+    lines: list[int]
 
 
 class ListDetail(ListSummary):
-    """`overlaps` is None while a key rotation keeps the lists from being compared. `lacks_signer` says that only a
-    signer may approve the list, and that the reader is none."""
+    """`lacks_signer` says that only a signer may approve the list, and that the reader is none."""
 
     uploaded_by: str | None
     approved_by: str | None
     totals: list[Field]
     counts: dict[str, int]
     without_account: int
-    overlaps: list[Overlap] | None
     rows: list[OfferRow]
     next_line: int | None
     is_own: bool
@@ -231,12 +229,15 @@ class ListReview(TypedDict):
     """What would send the unused rows of a list to an officer."""
 
     seen_at: str
+    """When the rows were last checked."""
     obstacle: Literal["outdated", "not-automatic"] | None
     """Why every row goes to an officer."""
     referred_lines: list[int]
     """The rows that do so whatever is ticked, because of an earlier case."""
     earlier: list[GrantGroup] | None
     """None while earlier grants are not all known. Those that were ticked at the approval are left out."""
+    overlaps: list[Overlap] | None
+    """None while a key rotation keeps the lists from being compared."""
     ticked: list[str | None]
     """The titles of the groups that were ticked. None stands for the grants without a list."""
     names: dict[Comparison, int]

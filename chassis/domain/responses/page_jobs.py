@@ -23,6 +23,11 @@ class JobReport(TypedDict):
     sealed: str
 
 
+class BegunJob(TypedDict):
+    id: str
+    is_new: bool
+
+
 class PageJob(JobReport):
     id: str
     place: str

@@ -111,7 +111,9 @@ async def preview(page: ThisPage) -> Response:
         reason = "workbook.expired" if HELD in upload.posted else "workbook.choose-file"
         return _render(page, 422, fault=page.translate(reason))
     job = PageJob(page, "city-check", HERE)
-    return await job.respond(partial(_check, page, _Services(page, job), upload))
+    return await job.respond_to_upload(
+        partial(_check, page, _Services(page, job), upload), upload.posted, [upload.content]
+    )
 
 
 async def _check(page: Page, services: _Services, upload: Upload) -> Response:
@@ -135,7 +137,7 @@ async def confirm(page: ThisPage) -> Response:
     if shown is None or shown["by"] != page.signed_in.actor.subject:
         return _render(page, 422, fault=page.translate("workbook.expired"))
     job = PageJob(page, "city-import", HERE)
-    return await job.respond(partial(_try_import, page, _Services(page, job), shown))
+    return await job.respond_to_upload(partial(_try_import, page, _Services(page, job), shown), posted)
 
 
 async def _try_import(page: Page, services: _Services, shown: dict[str, Any]) -> Response:

@@ -63,7 +63,10 @@ async def upload_blanks(page: ThisPage) -> Response:
     if not files:
         return _render(page, forms, [], page.translate("document.nothing-chosen"))
     job = PageJob(page, "blanks", HERE)
-    return await job.respond(partial(_attach_all, page, job, forms, files))
+    sent = []
+    for file in files:
+        sent += [ascii(file.path).encode(), file.content]
+    return await job.respond_to_upload(partial(_attach_all, page, job, forms, files), posted.fields, sent)
 
 
 async def _attach_all(page: Page, job: PageJob, forms: list[ServiceForm], files: list[_File]) -> Response:
@@ -75,7 +78,14 @@ async def _attach_all(page: Page, job: PageJob, forms: list[ServiceForm], files:
     outcomes = []
     for file, match in matches:
         outcomes.append((file.path, await _attach(page, job, file, match)))
+    if all(_is_placed(match) for _, match in matches):
+        job.mark_saved()
     return _render(page, forms, outcomes)
+
+
+def _is_placed(match: Match) -> bool:
+    """Return whether the file was recognised, and each of its forms has such a file now."""
+    return bool(match.forms) and not match.is_ambiguous and not _list_lacking(match)
 
 
 def _list_lacking(match: Match) -> list[ServiceForm]:

@@ -48,8 +48,18 @@ async def approve_offer_list(page: ThisPage, offer_list: str) -> Response:
     try:
         await page.call(cases.approve_offer_list, offer_list, await account_of(page.rpc, page.actor), ticks)
     except ActionNotAllowed as error:
-        return await _show(page, offer_list, obstacle=error.args[1])
+        obstacle = error.args[1]
+        if obstacle == "changed":
+            await page.call(cases.check_offer_list, offer_list)
+        return await _show(page, offer_list, obstacle=obstacle)
     return RedirectResponse(f"{HERE}/{offer_list}", 303)
+
+
+@router.post("/{offer_list:code}/check")
+async def check_offer_list(page: ThisPage, offer_list: str) -> Response:
+    await page.form()
+    await page.call(cases.check_offer_list, offer_list)
+    return RedirectResponse(f"{HERE}/{offer_list}#check", 303)
 
 
 @router.get("/{offer_list:code}/cancel")
@@ -121,6 +131,7 @@ async def _show(page: Page, offer_list: str, line: int = 0, obstacle: str = "", 
     found = await page.call(cases.get_offer_list, offer_list, line)
     review = await page.call(cases.get_offer_list_review, offer_list, line, unread_page)
     granted_before = {number for group in review["earlier"] or () for number in group["lines"]}
+    repeated = {number for overlap in review["overlaps"] or () for number in overlap["lines"]}
     other_names = {name["line"]: name for name in review["other_names"]}
     return page.render(
         "offers/list.html",
@@ -128,6 +139,7 @@ async def _show(page: Page, offer_list: str, line: int = 0, obstacle: str = "", 
         found=found,
         review=review,
         granted_before=granted_before,
+        repeated=repeated,
         other_names=other_names,
         line=line,
         obstacle=obstacle,

@@ -7,6 +7,8 @@ import hashlib
 import uuid
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
 from functools import partial
 from typing import Any, Final, NamedTuple
 
@@ -41,7 +43,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.page_jobs.description import FoundJob, list_jobs
 from gateway.web.page_jobs.runner import PageJob
 from gateway.web.problems import describe_error
-from onehall.contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
 router = Router(prefix=f"{HERE}/new")
 
@@ -55,6 +57,44 @@ class _Problems(NamedTuple):
 
     faults: dict[str, str]
     errors: Sequence[tuple[int, str]] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class _SentList:
+    """An upload, and what was `found` in it with the uploader's `choices` so far."""
+
+    item: ListedItem
+    upload: Upload
+    choices: Choices
+    headings: Mapping[str, str]
+    found: ReadList
+    new: ReviewedList
+
+    @property
+    def has_questions(self) -> bool:
+        return self.unread_page is not None or not is_settled(self.found.review)
+
+    @property
+    def unread_page(self) -> int | None:
+        """The number of the page of unread cells that is shown next."""
+        return self._revisited_page or self.found.unread.open_page
+
+    @property
+    def answered_sections(self) -> Sequence[object]:
+        """The ids of the sections that the posted page has asked about. Going back answers none."""
+        if not self.upload.is_held or self._revisited_page:
+            return []
+        return self.upload.posted.getlist("unread_section")
+
+    @property
+    def _revisited_page(self) -> int | None:
+        if not self.upload.is_held:
+            return None
+        asked = text_in(self.upload.posted, "revisit")
+        for number, sections in enumerate(self.found.unread.pages, 1):
+            if sections and str(number) == asked:
+                return number
+        return None
 
 
 @router.get("/{code:code}")
@@ -74,68 +114,71 @@ async def upload_offer_list(page: ThisPage, code: str) -> Response:
     item = await page.call(cases.get_listed_item, code)
     upload = await read_upload(page, _MAX_BYTES, _MAX_FIELDS)
     job = PageJob(page, "offers-upload", f"{HERE}/new/{code}", text_in(upload.posted, "title")[:MAX_TITLE])
-    return await job.respond(partial(_take_list, page, job, item, upload))
+    return await job.respond_to_upload(partial(_take_list, page, job, item, upload), upload.posted, [upload.content])
 
 
 async def _take_list(page: Page, job: PageJob, item: ListedItem, upload: Upload) -> Response:
-    choices = upload.choices | read_decisions(upload.posted) if upload.is_held else {}
-    reader = ListReader(item, page.translate)
+    """Save the list, or show what its uploader must correct or decide first."""
     try:
-        found = await _read(page, reader, upload, choices)
+        sent = await _read(page, item, upload)
     except ListRefused as refusal:
         return _render(page, item, upload.posted, {"file": str(refusal)})
-    new = _describe_list(page, item, upload, choices, found)
-    revisited = _find_revisited_page(upload, found)
-    number = revisited or found.unread.open_page
+
     problems = _Problems({})
     # the first page names wrong rows too, or a corrected file would have to be reviewed all over again
-    if number in (None, 1):
-        problems = await _find_problems(page, job, new, found, reader.headings)
-    if number or problems.faults or not is_settled(found.review):
-        sections = found.unread.pages[number - 1] if number else []
-        answered = upload.posted.getlist("unread_section") if upload.is_held and not revisited else []
-        return _render(
-            page,
-            item,
-            upload.posted,
-            problems.faults,
-            problems.errors,
-            review=found.review,
-            held=await hold(page, upload.content),
-            choices=choices,
-            unread_review=found.unread,
-            number=number,
-            sections=sections,
-            undecided=[section for section in sections if section.id in answered and not section.is_decided],
-        )
-    await _save(page, job, new, found)
-    return RedirectResponse(f"{HERE}/{new['id']}", 303)
+    if sent.unread_page in (None, 1):
+        problems = await _find_problems(page, job, sent)
+    if sent.has_questions or problems.faults:
+        return await _render_review(page, sent, problems)
+
+    await _save(page, job, sent.new, sent.found)
+    return RedirectResponse(f"{HERE}/{sent.new['id']}", 303)
 
 
-def _find_revisited_page(upload: Upload, found: ReadList) -> int | None:
-    numbers = {str(number): number for number, sections in enumerate(found.unread.pages, 1) if sections}
-    return numbers.get(text_in(upload.posted, "revisit")) if upload.is_held else None
-
-
-async def _read(page: Page, reader: ListReader, upload: Upload, choices: Choices) -> ReadList:
+async def _read(page: Page, item: ListedItem, upload: Upload) -> _SentList:
     tables = await read_tables(upload.content, MAX_LINES, _MAX_BYTES, with_highlights=True) if upload.content else []
     if not tables:
         raise ListRefused(page.translate("list-offer.unreadable", size=_MAX_MEGABYTES))
-    return await asyncio.to_thread(reader.read, tables, choices)
+    choices = {}
+    if upload.is_held:
+        choices = upload.choices | read_decisions(upload.posted)
+    reader = ListReader(item, page.translate)
+    found = await asyncio.to_thread(reader.read, tables, choices)
+    return _SentList(item, upload, choices, reader.headings, found, _describe_list(page, item, upload, choices, found))
 
 
-async def _find_problems(
-    page: Page, job: PageJob, new: NewList, found: ReadList, headings: Mapping[str, str]
-) -> _Problems:
+async def _render_review(page: Page, sent: _SentList, problems: _Problems) -> Response:
+    sections = []
+    if sent.unread_page:
+        sections = sent.found.unread.pages[sent.unread_page - 1]
+    answered = sent.answered_sections
+    return _render(
+        page,
+        sent.item,
+        sent.upload.posted,
+        problems.faults,
+        problems.errors,
+        review=sent.found.review,
+        held=await hold(page, sent.upload.content),
+        choices=sent.choices,
+        unread_review=sent.found.unread,
+        number=sent.unread_page,
+        sections=sections,
+        undecided=[section for section in sections if section.id in answered and not section.is_decided],
+    )
+
+
+async def _find_problems(page: Page, job: PageJob, sent: _SentList) -> _Problems:
     """Rows are checked only when it is decided how they are read."""
     translate = page.translate
+    found = sent.found
     if found.review["missing"] or list_open_doubts(found.review):
         return _Problems({})
     if not found.rows:
         reason = "list-offer.all-left-out" if found.unread.list_excluded_lines() else "list-offer.no-rows"
         return _Problems({"file": translate(reason)})
     try:
-        errors = [*found.errors, *await _check(page, job, new, found.rows, headings)]
+        errors = [*found.errors, *await _check(page, job, sent.new, found.rows, sent.headings)]
     except InvalidInput as error:
         faults = {fault["pointer"][1:]: describe_error(fault, translate) for fault in error.faults}
         if "last_day" in faults:
@@ -198,6 +241,9 @@ async def _save(page: Page, job: PageJob, new: ReviewedList, found: ReadList) ->
         accounts = await page.call(identity.get_listed_accounts, [[row["number"], row["name"]] for row in people])
         await page.call(cases.save_offer_rows, sent, [_match(row, accounts) for row in batch])
         job.advance(len(batch))
+    # the list is saved, and without this check its page makes one
+    with suppress(ServiceUnavailable):
+        await page.call(cases.check_offer_list, new["id"])
 
 
 def _match(row: SheetRow, accounts: Mapping[str, str | None]) -> MatchedRow:

@@ -22,12 +22,14 @@ State = Literal["running", "interrupted", "ready", "saved", "attention"]
 @dataclass(slots=True)
 class Description:
     """`again` is the URL that repeats a download. An upload has none. `sign_in` is set if the work has stopped because
-    its owner must sign in there first. The other fields are those of the response."""
+    its owner must sign in there first. `is_saved` is set by `PageJob.mark_saved`. The other fields are those of the
+    response."""
 
     kind: Kind
     detail: str
     again: str
     sign_in: str = ""
+    is_saved: bool = False
     status: int = 0
     headers: dict[str, str] = field(default_factory=dict)
     length: int = 0
@@ -57,14 +59,14 @@ class FoundJob(NamedTuple):
 
     @property
     def state(self) -> State:
-        """Work that has saved everything responds with a redirect. A page has errors, a question or an account of what
-        was left out, so somebody must read it."""
+        """Work that has saved everything says so, or responds with a redirect. Any other page has errors, a question or
+        an account of what was left out, so somebody must read it."""
         status = self.record["status"]
         if status != "done":
             return status
         if self.description.is_file:
             return "ready"
-        if "location" in self.description.headers:
+        if self.description.is_saved or "location" in self.description.headers:
             return "saved"
         return "attention"
 

@@ -3,18 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+import hashlib
 import logging
-from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import suppress
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from contextlib import asynccontextmanager, suppress
 from functools import partial
 from typing import Final
 from urllib.parse import urlsplit
 
-from starlette.datastructures import Headers
+from starlette.datastructures import FormData, Headers
 from starlette.responses import RedirectResponse, Response, StreamingResponse
 from starlette.types import Message
 
-from chassis.domain.responses.page_jobs import JobReport, Stage, Status
+from chassis.domain.responses.page_jobs import BegunJob, JobReport, Stage, Status
 from gateway.auth.channels import WEB_CHANNEL
 from gateway.auth.tokens import tokens_in_use
 from gateway.files.store import STORE_ERRORS, in_thread
@@ -22,6 +23,7 @@ from gateway.http.head_requests import is_head
 from gateway.http.user_agent import is_browser
 from gateway.rpc.methods import cases
 from gateway.web.download_fallback import is_by_ticket
+from gateway.web.form_recovery import SEEN_AT
 from gateway.web.page import Page
 from gateway.web.page_jobs.description import HERE, PART, Description, Kind
 from gateway.web.redirects import came_from
@@ -40,6 +42,19 @@ Work = Callable[[], Awaitable[Response]]
 async def _never_disconnect() -> Message:
     """ASGI's `receive` for a response that outlives its client's connection."""
     return await asyncio.Future[Message]()
+
+
+def _make_digest(path: str, posted: FormData, files: Sequence[bytes]) -> str:
+    # a script removes that field between two clicks
+    fields = [(name, value) for name, value in posted.multi_items() if name != SEEN_AT]
+    digest = hashlib.sha256(ascii((path, fields)).encode())
+    for file in files:
+        digest.update(hashlib.sha256(file).digest())
+    return digest.hexdigest()
+
+
+def _redirect_to(job: str) -> Response:
+    return RedirectResponse(f"{HERE}/{job}", 303)
 
 
 class PageJob:
@@ -77,21 +92,39 @@ class PageJob:
 
         return await self.respond(get_response)
 
+    def mark_saved(self) -> None:
+        """Say that everything was saved, although the response is a page."""
+        self._description.is_saved = True
+
     async def respond(self, work: Work) -> Response:
-        """The request's body must have been read."""
+        """For a download, which saves nothing."""
+        if not self._can_show_progress():
+            return await work()
+        async with self._begin_work(work) as producer:
+            if producer.done():
+                return self._respond_at_once(producer)
+            # a double click aborts the first request
+            if await self._page.request.is_disconnected():
+                producer.cancel()
+                return Response(status_code=204)
+            job = await self._record()
+            return self._move_to_background(job["id"], producer)
+
+    async def respond_to_upload(self, work: Work, posted: FormData, files: Sequence[bytes] = ()) -> Response:
+        """The job is recorded before its work begins, so that a double click finds it at any gateway."""
+        # the URL of a stored page would show it again unchanged, and that of a post may not be a page
+        self._page.own_url = self._place
         if not self._can_show_progress():
             return await work()
         await self._discard_answered_job()
-        producer = asyncio.create_task(self._produce(work))
-        try:
-            await asyncio.wait([producer], timeout=QUICK_SECONDS)
-            if producer.done():
-                producer.result()
-                return StreamingResponse(self._read_pieces(), self._description.status, self._headers)
-            return await self._move_to_background(producer)
-        except BaseException:
-            producer.cancel()
-            raise
+        digest = await asyncio.to_thread(_make_digest, self._page.request.url.path, posted, files)
+        job = await self._record(digest)
+        if not job["is_new"]:
+            return _redirect_to(job["id"])
+        async with self._begin_work(work) as producer:
+            if producer.done() and await self._withdraw(job["id"]):
+                return self._respond_at_once(producer)
+            return self._move_to_background(job["id"], producer)
 
     def _can_show_progress(self) -> bool:
         request = self._page.request
@@ -103,19 +136,39 @@ class PageJob:
         """If the form was on the stored page of an earlier job, such as a preview, that page is out of date now."""
         path = urlsplit(came_from(self._page.request) or "").path
         folder, _, job = path.rpartition("/")
-        if self._page.request.method == "POST" and folder == HERE:
+        if folder == HERE:
             await self._page.call_as_oneself(cases.discard_page_job, job)
 
-    async def _move_to_background(self, producer: asyncio.Task[None]) -> Response:
-        # A double click aborts the first request. Only a download may be dropped then, because it saves nothing.
-        if self._description.again and await self._page.request.is_disconnected():
+    @asynccontextmanager
+    async def _begin_work(self, work: Work) -> AsyncIterator[asyncio.Task[None]]:
+        """Yield the task when it has ended, or has turned out to be long."""
+        producer = asyncio.create_task(self._produce(work))
+        try:
+            await asyncio.wait([producer], timeout=QUICK_SECONDS)
+            yield producer
+        except BaseException:
             producer.cancel()
-            return Response(status_code=204)
-        job = await self._page.call_as_oneself(cases.begin_page_job, self._place, self._describe("running"))
+            raise
+
+    async def _record(self, digest: str | None = None) -> BegunJob:
+        return await self._page.call_as_oneself(cases.begin_page_job, self._place, self._describe("running"), digest)
+
+    async def _withdraw(self, job: str) -> bool:
+        try:
+            return await self._page.call_as_oneself(cases.withdraw_page_job, job)
+        except ServiceUnavailable:
+            # the response says what was saved, which matters more than the record that is left
+            return True
+
+    def _respond_at_once(self, producer: asyncio.Task[None]) -> Response:
+        producer.result()
+        return StreamingResponse(self._read_pieces(), self._description.status, self._headers)
+
+    def _move_to_background(self, job: str, producer: asyncio.Task[None]) -> Response:
         task = asyncio.create_task(self._finish(job, producer))
         self._page.state.jobs.add(task)
         task.add_done_callback(self._page.state.jobs.discard)
-        return RedirectResponse(f"{HERE}/{job}", 303)
+        return _redirect_to(job)
 
     async def _produce(self, work: Work) -> None:
         request = self._page.request

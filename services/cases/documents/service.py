@@ -36,6 +36,7 @@ class DocumentEntrypoints(
     get_notice = rpc_in_transaction(notices.get_notice)
 
     begin_page_job = rpc_in_transaction(page_jobs.begin_page_job)
+    withdraw_page_job = rpc_in_transaction(page_jobs.withdraw_page_job)
     report_page_job = rpc_in_transaction(page_jobs.report_page_job)
     discard_page_job = rpc_in_transaction(page_jobs.discard_page_job)
     get_page_job = rpc_in_transaction(page_jobs.get_page_job)

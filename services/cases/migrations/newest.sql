@@ -1429,7 +1429,8 @@ CREATE TABLE offer_lists (
     approved_at timestamp with time zone,
     cancelled_by text,
     ticked text[],
-    sheet_review jsonb
+    sheet_review jsonb,
+    last_check jsonb
 );
 
 CREATE TABLE offer_unread_cells (
@@ -1496,7 +1497,9 @@ CREATE TABLE page_jobs (
     total integer NOT NULL,
     started_at timestamp with time zone NOT NULL,
     heartbeat_at timestamp with time zone NOT NULL,
-    discard_at timestamp with time zone NOT NULL
+    discard_at timestamp with time zone NOT NULL,
+    digest text,
+    is_awaited boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE process_starts (
@@ -2080,7 +2083,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0196');
+INSERT INTO alembic_version VALUES ('0198');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

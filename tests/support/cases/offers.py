@@ -67,6 +67,10 @@ class OfferDriver(LiveDriver):
     def read(self, offer_list):
         return self.call("get_offer_list", offer_list, actor=OFFICER)
 
+    def check(self, offer_list):
+        self.call("check_offer_list", offer_list, actor=OFFICER)
+        return self.call("get_offer_list_review", offer_list, actor=OFFICER)
+
     def case_file(self, case):
         return self.call("get_case_file", case["number"], actor=OFFICER)
 

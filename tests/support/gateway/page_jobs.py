@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import Iterator
+from collections.abc import Coroutine, Iterator
 from contextlib import contextmanager
 from typing import Any
 
@@ -30,8 +30,14 @@ class JobBrowser:
         self._patch = patch
         self._may_go_on = asyncio.Event()
 
+    async def send(self, method: str, url: str, **options: Any) -> httpx2.Response:
+        return await self.client._request(method, url, {"headers": _HEADERS} | options)
+
+    def run[Result](self, requests: Coroutine[Any, Any, Result]) -> Result:
+        return self._loop.run(requests)
+
     def request(self, method: str, url: str, **options: Any) -> httpx2.Response:
-        return self._loop.run(self.client._request(method, url, {"headers": _HEADERS} | options))
+        return self.run(self.send(method, url, **options))
 
     def get(self, url: str, **options: Any) -> httpx2.Response:
         return self.request("GET", url, **options)

@@ -22,11 +22,15 @@ from services.cases.rules.workflow.states import OPEN
 
 _IS_CANCELLED: Final = "(o.cancelled_by IS NOT NULL OR l.status = 'cancelled')"
 _APPROVAL: Final = "SELECT FROM results r WHERE r.number = c.number AND r.decision = 'approved'"
+# The function is too slow for each row of a list, so the few cases with a revoked result are picked first.
+_IS_REVOKED: Final = """(
+    EXISTS (SELECT FROM results r WHERE r.number = c.number AND r.status = 'revoked')
+    AND (result_state_of_case(c.number) IN ('revoked', 'cancelled')) IS TRUE
+)"""
 # What was once approved may have been paid. A refusal of somebody else frees the row for the one who is listed.
 _STATE: Final = f"""
     CASE WHEN c.status IN {OPEN} THEN 'with-officer'
-        WHEN c.decision = 'approved' AND (result_state_of_case(c.number) IN ('revoked', 'cancelled')) IS NOT TRUE
-            THEN 'granted'
+        WHEN (c.decision = 'approved') IS TRUE AND NOT {_IS_REVOKED} THEN 'granted'
         WHEN c.number IS NOT NULL AND EXISTS ({_APPROVAL} OFFSET 0) THEN 'revoked'
         WHEN c.decision = 'refused' AND c.applicant = o.account THEN 'refused'
         WHEN {_IS_CANCELLED} THEN 'cancelled'
@@ -59,6 +63,7 @@ _BY_ACCOUNT: Final = text(f"{_SELECT} WHERE o.account = :account AND l.approved_
 _BY_CASE: Final = text(f"{_SELECT} WHERE o.number = :number")
 _LOCK_BY_CASE: Final = text(f"{_SELECT} WHERE o.number = :number FOR UPDATE OF o")
 _PAGE: Final = text(f"{_SELECT} WHERE o.list = :list AND o.line >= :line ORDER BY o.line, o.id LIMIT :limit")
+_BY_LINES: Final = text(f"{_SELECT} WHERE o.list = :list AND o.line = ANY (:lines) ORDER BY o.line, o.id")
 _COUNTS: Final = text(
     f"SELECT {_STATE} AS state, count(*) AS rows, count(o.account) AS accounts FROM {_FROM}"
     " WHERE o.list = :list GROUP BY 1"
@@ -157,6 +162,10 @@ def lock_for_case(tx: Transaction, number: str) -> Offer | None:
 
 def load_page(tx: Transaction, list_id: str, first_line: int, limit: int) -> list[Offer]:
     return _read(tx, _PAGE, list=list_id, line=first_line, limit=limit)
+
+
+def load_lines(tx: Transaction, list_id: str, lines: Sequence[int]) -> list[Offer]:
+    return _read(tx, _BY_LINES, list=list_id, lines=list(lines))
 
 
 def count_rows(session: Session, list_id: str) -> int:

@@ -10,7 +10,7 @@ from typing import Any, Final
 from sqlalchemy import Row
 
 from chassis.domain.department_filter import Competence
-from chassis.domain.responses.page_jobs import MAX_KEPT, JobReport, PageJob
+from chassis.domain.responses.page_jobs import MAX_KEPT, BegunJob, JobReport, PageJob
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.core.transaction import Transaction
@@ -20,15 +20,22 @@ _ROLES: Final = frozenset({"officer", "supervisor", "editor", "operator"})
 """The roles whose pages have long work."""
 
 
-def begin_page_job(tx: Transaction, place: str, report: JobReport) -> str:
-    """`place` is the path of the page that lists the job."""
+def begin_page_job(tx: Transaction, place: str, report: JobReport, digest: str | None = None) -> BegunJob:
+    """`place` is the path of the page that lists the job. Of uploads with the same `digest`, one runs at a time."""
     if _ROLES.isdisjoint(tx.actor.roles):
         raise NotPermitted("begin_page_job")
-    job = str(uuid.uuid4())
     owner = _identify(tx)
+    if digest and (running := store.join_running(tx.session, owner, digest, tx.now)):
+        return BegunJob(id=running, is_new=False)
+    job = str(uuid.uuid4())
     store.discard_oldest(tx.session, owner, MAX_KEPT - 1, tx.now)
-    store.insert(tx.session, owner, job, place=place, report=report, now=tx.now)
-    return job
+    store.insert(tx.session, owner, job, place=place, digest=digest, report=report, now=tx.now)
+    return BegunJob(id=job, is_new=True)
+
+
+def withdraw_page_job(tx: Transaction, job: str) -> bool:
+    """Delete a job that has ended before it stored anything. Return False if a repeated upload awaits its outcome."""
+    return store.withdraw(tx.session, _identify(tx), job, tx.now)
 
 
 def report_page_job(tx: Transaction, job: str, report: JobReport) -> bool:

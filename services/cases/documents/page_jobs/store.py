@@ -25,9 +25,15 @@ _LOAD: Final = text(f"{_SELECT} AND CAST(id AS text) = :id")
 _LIST: Final = text(f"{_SELECT} AND starts_with(place, :place) ORDER BY started_at DESC, id")
 _INSERT: Final = text(
     "INSERT INTO page_jobs"
-    " (id, started_by, rights, place, sealed, stage, done, total, started_at, heartbeat_at, discard_at) VALUES"
-    " (CAST(:id AS uuid), :subject, :rights, :place, :sealed, :stage, :done, :total, :now, :now, :discard_at)"
+    " (id, started_by, rights, place, digest, sealed, stage, done, total, started_at, heartbeat_at, discard_at) VALUES"
+    " (CAST(:id AS uuid), :subject, :rights, :place, :digest, :sealed, :stage, :done, :total, :now, :now, :discard_at)"
 )
+_LOCK_DIGEST: Final = text("SELECT pg_advisory_xact_lock(hashtextextended(:digest, 0))")
+_JOIN: Final = text(
+    f"UPDATE page_jobs SET is_awaited = true WHERE {_IS_OWN} AND digest = :digest AND status = 'running'"
+    " AND heartbeat_at >= :silent_since RETURNING CAST(id AS text)"
+)
+_WITHDRAW: Final = text(f"DELETE FROM page_jobs WHERE {_IS_OWN} AND CAST(id AS text) = :id AND NOT is_awaited")
 _UPDATE: Final = text(
     "UPDATE page_jobs SET status = :status, stage = :stage, done = :done, total = :total, sealed = :sealed,"
     f" heartbeat_at = :now, discard_at = :discard_at WHERE {_IS_OWN} AND CAST(id AS text) = :id AND status = 'running'"
@@ -50,8 +56,20 @@ class Owner(NamedTuple):
     rights: str
 
 
-def insert(session: Session, owner: Owner, job: str, *, place: str, report: JobReport, now: datetime) -> None:
-    session.execute(_INSERT, {**_bind(owner, now), **report, "id": job, "place": place})
+def insert(
+    session: Session, owner: Owner, job: str, *, place: str, digest: str | None, report: JobReport, now: datetime
+) -> None:
+    session.execute(_INSERT, {**_bind(owner, now), **report, "id": job, "place": place, "digest": digest})
+
+
+def join_running(session: Session, owner: Owner, digest: str, now: datetime) -> str | None:
+    """Mark the running job with this digest as awaited, and return it. The lock keeps two from beginning at once."""
+    session.execute(_LOCK_DIGEST, {"digest": digest})
+    return session.execute(_JOIN, {**_bind(owner, now), "digest": digest}).scalar()
+
+
+def withdraw(session: Session, owner: Owner, job: str, now: datetime) -> bool:
+    return bool(session.execute(_WITHDRAW, {**_bind(owner, now), "id": job}).rowcount)
 
 
 def update(session: Session, owner: Owner, job: str, report: JobReport, now: datetime) -> bool:

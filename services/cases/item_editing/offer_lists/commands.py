@@ -1,4 +1,4 @@
-"""Approves and cancels lists. A list never changes otherwise, so the second officer approves what they have seen."""
+"""Approves, checks and cancels lists. Rows never change otherwise, so the second officer approves what they saw."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.cases.core.offers import domain, list_store, store, unread_store
 from services.cases.core.offers.domain import OfferList
 from services.cases.core.offers.matching import takes_lists
 from services.cases.core.transaction import Transaction
-from services.cases.item_editing.offer_lists import access, jobs, review
+from services.cases.item_editing.offer_lists import access, check, jobs, review
 from services.cases.item_editing.offer_lists.upload import add_amounts
 from services.cases.rules.case_number import filing_day
 
@@ -27,7 +27,7 @@ def approve_offer_list(
         return
     if obstacle := _find_obstacle(tx, offer_list, account):
         raise ActionNotAllowed("approve_offer_list", obstacle)
-    ticked = review.save_ticks(tx, offer_list, ticks) if ticks and ticks["groups"] else []
+    ticked = check.check_at_approval(tx, offer_list, ticks or Ticks(seen_at="", groups=[]))
     approved = replace(offer_list, status="approved", approved_by=tx.actor.subject, approved_at=tx.now, ticked=ticked)
     list_store.update(tx.session, approved)
     unread_store.delete(tx.session, approved.id)
@@ -51,6 +51,10 @@ def _find_obstacle(tx: Transaction, offer_list: OfferList, account: Mapping[str,
     if store.find_lines(tx, offer_list.id, domain.list_verified_keys(account), related):
         return "conflict"
     return None
+
+
+def check_offer_list(tx: Transaction, list_id: str) -> None:
+    check.check_rows(tx, access.lock_list(tx, list_id))
 
 
 def cancel_offer_list(tx: Transaction, list_id: str) -> None:
@@ -82,3 +86,4 @@ def cancel_offer(tx: Transaction, list_id: str, line: int) -> None:
     store.cancel(tx.session, offer.id, tx.actor.subject)
     totals = add_amounts(tx.item(offer.item, offer.item_version), offer_list.totals, [offer.entitlement], -1)
     list_store.update(tx.session, replace(offer_list, totals=totals))
+    check.check_rows(tx, offer_list)

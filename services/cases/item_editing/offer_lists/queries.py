@@ -26,7 +26,6 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in, schema_of_granted
 from services.cases.core import store as cases
 from services.cases.core.handling.assignable_officers import names_of
-from services.cases.core.holdings.scope import find_scope
 from services.cases.core.offers import list_store, store
 from services.cases.core.offers.domain import Offer, OfferList
 from services.cases.core.offers.matching import takes_lists
@@ -80,30 +79,21 @@ def get_offer_list(tx: Transaction, list_id: str, first_line: int = 0) -> ListDe
     next_line = offers.pop().line if len(offers) > PAGE_SIZE else None
     _log_access(tx, offers)
     counts = store.count_by_state(tx.session, offer_list.id)
-    overlaps = store.list_overlaps(tx, offer_list.id, find_scope(tx.catalogue, offer_list.item).codes)
-    repeated = {line for overlap in overlaps or () for line in overlap.lines}
     names = names_of(tx, (offer_list.uploaded_by, offer_list.approved_by))
     fields = granted_in(tx.item(offer_list.item, offer_list.item_version).description)
-    detail: ListDetail = {
+    return {
         **_summarize(tx, offer_list),
         "uploaded_by": names.get(offer_list.uploaded_by),
         "approved_by": names.get(offer_list.approved_by or ""),
         "totals": describe_values(fields, offer_list.totals),
         "counts": {count.state: count.rows for count in counts},
         "without_account": sum(count.rows - count.accounts for count in counts if count.state == "open"),
-        "overlaps": None,
-        "rows": [_describe_row(tx, offer, repeated) for offer in offers],
+        "rows": [_describe_row(tx, offer) for offer in offers],
         "next_line": next_line,
         "is_own": offer_list.uploaded_by == tx.actor.subject,
         "may_cancel": access.can_cancel(tx, offer_list),
         "lacks_signer": offer_list.status == "in-review" and access.lacks_signer(tx, offer_list),
     }
-    if overlaps is not None:
-        detail["overlaps"] = [
-            {"title": overlap.title, "rows": len(overlap.lines), "first_lines": sorted(overlap.lines)[:20]}
-            for overlap in overlaps
-        ]
-    return detail
 
 
 def get_offer_export(tx: Transaction, list_id: str, first_line: int = 0) -> list[ExportedRow]:
@@ -121,7 +111,7 @@ def get_offer_export(tx: Transaction, list_id: str, first_line: int = 0) -> list
         case = readable.get(offer.case or "")
         is_unreadable = case is not None and case.number not in forms
         row: ExportedRow = {
-            **_describe_row(tx, offer, ()),
+            **_describe_row(tx, offer),
             "is_unreadable": is_unreadable,
             "granted": [],
             "answers": [],
@@ -175,7 +165,7 @@ def _summarize(tx: Transaction, offer_list: OfferList) -> ListSummary:
     }
 
 
-def _describe_row(tx: Transaction, offer: Offer, repeated: Collection[int]) -> OfferRow:
+def _describe_row(tx: Transaction, offer: Offer) -> OfferRow:
     return {
         "line": offer.line,
         "name": offer.entitlement.name,
@@ -184,7 +174,6 @@ def _describe_row(tx: Transaction, offer: Offer, repeated: Collection[int]) -> O
         "case": None if offer.state in _UNUSED else offer.case,
         "is_available": offer.is_available,
         "has_account": offer.account is not None,
-        "is_repeated": offer.line in repeated,
         "listed": describe_listed(tx, offer),
     }
 

@@ -20,6 +20,7 @@ class OfferListEntrypoints(CasesBase):
     get_offer_list_review = rpc_in_transaction(review.get_offer_list_review)
     get_offer_export = rpc_in_transaction(queries.get_offer_export)
     approve_offer_list = rpc_in_transaction(commands.approve_offer_list)
+    check_offer_list = rpc_in_transaction(commands.check_offer_list)
     cancel_offer_list = rpc_in_transaction(commands.cancel_offer_list)
     cancel_offer = rpc_in_transaction(commands.cancel_offer)
 

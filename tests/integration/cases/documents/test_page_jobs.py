@@ -1,15 +1,18 @@
 """Long work on a page shows its progress, can be left, and is found again by nobody but the person who began it."""
 
+import asyncio
 import io
 import re
 import uuid
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from openpyxl import load_workbook
 
 from chassis.domain.responses.page_jobs import KEPT_HOURS, MAX_KEPT
+from gateway.files.store import FileStore
 from gateway.files.upload_checks import Checker
 from gateway.pages.offers import upload
 from gateway.web.page_jobs import runner
@@ -23,15 +26,18 @@ from tests.support.cases.driver import Driver
 from tests.support.cases.offers import EDITOR, ITEM, LAST_DAY, OfferDriver, Person
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.city_workbooks import SHEETS, workbook
+from tests.support.factories.encryption_keys import FILE_KEYS
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import make_gateway_client, web_session
 from tests.support.gateway.item_editing import ReplicaRpc
 from tests.support.gateway.page_jobs import browsing_jobs, coming_from
+from tests.support.servers import seaweedfs
 
 pytestmark = pytest.mark.slow
 
 UPLOAD = f"/department/offers/new/{ITEM}"
+BLANKS = "/department/blank-forms"
 WORKBOOK = "/operator/city/workbook"
 REPORT = {"status": "running", "stage": "reading", "done": 0, "total": 0, "sealed": ""}
 
@@ -82,6 +88,10 @@ def has_file(browser, url):
     return browser.client.state.files.store.has_file(id_of(url))
 
 
+def list_states(browser, place):
+    return re.findall(r">\s*(Saved|Needs your attention)\s*<", browser.get(place).text)
+
+
 def test_quick_work_is_one_step(browser, download, monkeypatch):
     monkeypatch.setattr(runner, "QUICK_SECONDS", 3_600)
     assert load_workbook(io.BytesIO(browser.get(download).content)).worksheets[1].max_row == 3
@@ -109,6 +119,49 @@ def test_an_upload_shows_its_progress_and_is_found_again_at_another_gateway(city
     assert "陈家村" not in str(city.sql("SELECT * FROM page_jobs"))
 
 
+def test_a_repeated_upload_joins_its_running_job(city, editor, browser):
+    sent = fill_list(new_id_number())
+    browser.hold_at("cases.save_offer_rows", 1)
+    url = browser.begin("POST", UPLOAD, **sent)
+    assert browser.begin("POST", UPLOAD, **sent) == url
+    assert len(browser.client.state.jobs) == 1
+    other_file = browser.begin("POST", UPLOAD, **fill_list(new_id_number()))
+    other_title = browser.begin("POST", UPLOAD, **sent | {"data": {"title": "李家村", "last_day": LAST_DAY}})
+    assert len({url, other_file, other_title}) == 3
+    browser.finish()
+    assert list_states(browser, UPLOAD) == ["Saved"] * 3
+
+
+def test_only_a_running_job_of_the_same_person_is_joined(cases_database, editor):
+    city = Driver(cases_database)
+    begin = partial(city.call, "begin_page_job", "/", REPORT, "digest")
+    job = begin(actor=editor)["id"]
+    assert begin(actor=replace(editor, subject="colleague"))["is_new"]
+    assert begin(actor=editor) == {"id": job, "is_new": False}
+    city.call("report_page_job", job, REPORT | {"status": "done"}, actor=editor)
+    assert begin(actor=editor)["is_new"]
+    assert begin(actor=editor, at=city.now + 2 * store.MAX_SILENCE)["is_new"]
+
+
+def test_quick_work_keeps_its_outcome_for_a_second_click(browser, monkeypatch):
+    async def click_twice():
+        return await asyncio.gather(*(browser.send("POST", UPLOAD, **sent) for _ in range(2)))
+
+    monkeypatch.setattr(runner, "QUICK_SECONDS", 3_600)
+    sent = fill_list(new_id_number())
+    [url] = {response.headers["location"] for response in browser.run(click_twice())}
+    browser.finish()
+    assert browser.get(url).headers["location"].startswith("/department/offers/")
+    assert list_states(browser, UPLOAD) == ["Saved"]
+
+
+def test_other_languages_of_a_stored_page_lead_to_its_form(browser):
+    url = browser.begin("POST", UPLOAD, data={"title": "陈家村"}, files={"file": ("list.xlsx", b"\0")})
+    browser.finish()
+    links = re.findall(r'(?:href|formaction)="([^"]*)\?(?:lang|text-size)=', browser.get(url).text)
+    assert set(links) == {UPLOAD}
+
+
 def test_the_errors_of_an_upload_are_its_outcome_and_are_stored_encrypted(browser):
     url = browser.begin("POST", UPLOAD, **fill_list("123"))
     browser.finish()
@@ -134,6 +187,24 @@ def test_only_whoever_began_a_download_gets_it_and_only_with_the_same_rights(cit
         other = open_gateway(city, replace(editor, **changes))
         assert [other.get(url).status_code, other.get(f"{url}/file").status_code] == [404, 404]
         assert url not in other.get("/department/offers").text
+
+
+@pytest.mark.long
+def test_a_job_keeps_its_file_in_an_object_store(browser, download):
+    with seaweedfs.serving("files") as endpoint_url:
+        server = {"endpoint_url": endpoint_url, "region_name": "us-east-1"}
+        options = {"key": seaweedfs.KEY, "secret": seaweedfs.SECRET, "client_kwargs": server}
+        browser.client.state.files.store = FileStore("s3://files/attachments", options, keys=FILE_KEYS)
+        url = browser.begin("GET", download)
+        browser.finish()
+        assert has_file(browser, url)
+        assert load_workbook(io.BytesIO(browser.get(f"{url}/file").content)).worksheets[1].max_row == 3
+
+        browser.hold_at("cases.get_offer_export", 1)
+        url = browser.begin("GET", download)
+        browser.wait_for_progress(url, 0, 2)
+        browser.stop_gateway()
+        assert not has_file(browser, url)
 
 
 def test_the_tables_of_cases_count_their_rows(city, editor, browser, monkeypatch):
@@ -173,7 +244,7 @@ def test_the_table_of_granted_cases_counts_its_cases(city, editor):
 def test_blanks_count_the_forms_that_get_them(city, editor):
     form = {"item_name": "养蜂登记", "department": "civil-affairs", "document": "form", "name": "养蜂登记申请表"}
     answers = {
-        "cases.get_service_forms": [form | {"item": code, "kinds": []} for code in "abc"],
+        "cases.get_service_forms": lambda *_: [form | {"item": code, "kinds": []} for code in "abc"],
         "cases.begin_blank_form": lambda *_: {
             "id": str(uuid.uuid4()),
             "extension": "pdf",
@@ -186,11 +257,15 @@ def test_blanks_count_the_forms_that_get_them(city, editor):
     client.state.files.checker = Checker(client.state.rpc, client.state.files.store, Scanner())
     with browsing_jobs(client) as browser:
         browser.hold_at("cases.attach_blank_form", 3)
-        url = browser.begin("POST", "/department/blank-forms", files={"files": ("养蜂登记申请表.pdf", PDF)})
+        url = browser.begin("POST", BLANKS, files={"files": ("养蜂登记申请表.pdf", PDF)})
         browser.wait_for_progress(url, 2, 3)
-        assert f'href="{url}"' in browser.get("/department/blank-forms").text
+        assert f'href="{url}"' in browser.get(BLANKS).text
         browser.finish()
         assert "added to: 养蜂登记" in browser.get(url).text
+        assert list_states(browser, BLANKS) == ["Saved"]
+        browser.begin("POST", BLANKS, files=[("files", ("养蜂登记申请表.pdf", PDF)), ("files", ("别的.pdf", PDF))])
+        browser.finish()
+        assert list_states(browser, BLANKS) == ["Needs your attention", "Saved"]
 
 
 def test_a_restart_interrupts_a_download_which_can_be_repeated(browser, download):
@@ -238,7 +313,7 @@ def test_the_work_ends_with_the_access_under_which_it_began(city, editor, browse
 
 def test_the_job_of_a_killed_gateway_is_interrupted_and_then_expires(cases_database, editor):
     city = Driver(cases_database)
-    job = city.call("begin_page_job", "/", REPORT, actor=editor)
+    job = city.call("begin_page_job", "/", REPORT, actor=editor)["id"]
     assert city.call("get_page_job", job, actor=editor)["status"] == "running"
     assert job not in city.call("take_unwanted", actor=SYSTEM)
     assert city.call("get_page_job", job, actor=editor, at=city.now + 2 * store.MAX_SILENCE)["status"] == "interrupted"
@@ -251,12 +326,13 @@ def test_the_job_of_a_killed_gateway_is_interrupted_and_then_expires(cases_datab
 
 
 def test_only_staff_have_jobs_and_keep_the_running_and_the_newest(city, editor):
-    with pytest.raises(NotPermitted):
-        city.call("begin_page_job", "/", REPORT, actor=Actor("ann", "web"))
-    running = city.call("begin_page_job", "/", REPORT, actor=editor)
+    for roles in ((), ("leader",)):
+        with pytest.raises(NotPermitted):
+            city.call("begin_page_job", "/", REPORT, actor=Actor("ann", "web", roles=roles))
+    running = city.call("begin_page_job", "/", REPORT, actor=editor)["id"]
     ended = []
     for _ in range(MAX_KEPT + 1):
-        ended.append(city.call("begin_page_job", "/", REPORT, actor=editor))
+        ended.append(city.call("begin_page_job", "/", REPORT, actor=editor)["id"])
         city.call("report_page_job", ended[-1], REPORT | {"status": "done"}, actor=editor)
     assert [job["id"] for job in city.call("list_page_jobs", "/", actor=editor)] == [*ended[:0:-1], running]
 
@@ -289,6 +365,7 @@ def test_the_workbook_of_a_city_is_checked_and_saved_in_jobs(city):
         [sealed] = re.findall(r'name="sealed" value="([^"]+)"', browser.get(check).text)
         browser.hold_at("identity.import_staff", 3)
         url = browser.begin("POST", f"{WORKBOOK}/import", files={"sealed": (None, sealed)}, headers=coming_from(check))
+        assert browser.begin("POST", f"{WORKBOOK}/import", files={"sealed": (None, sealed)}) == url
         assert browser.get(check).status_code == 404, "the preview would still say that nothing is saved"
         browser.wait_for_progress(url, 2, 3)
         for place in (WORKBOOK, "/operator/city"):

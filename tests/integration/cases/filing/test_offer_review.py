@@ -4,12 +4,16 @@ import html
 import re
 import uuid
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases import account_erasure
+from services.cases.core.offers import store
 from services.cases.core.parties.store import save_company
+from services.cases.item_editing.offer_lists import check
+from services.cases.item_editing.offer_lists.queries import PAGE_SIZE
 from services.cases.rules.company import Company
 from tests.support.cases.offers import (
     AMOUNT,
@@ -22,7 +26,7 @@ from tests.support.cases.offers import (
     open_pages,
     post_list,
 )
-from tests.support.factories.id_numbers import new_credit_code
+from tests.support.factories.id_numbers import new_credit_code, new_id_number
 
 GRANTED = {"amount": "600"}
 
@@ -78,7 +82,7 @@ def test_earlier_grants_are_grouped_and_only_ticked_ones_are_paid_again(city):
     bob.file()
     offer_list = city.upload(ann, bob, cai)
     assert list_groups(city, offer_list) == {None: [2], "去年": [3]}
-    assert city.read(offer_list)["overlaps"] == []
+    assert review(city, offer_list)["overlaps"] == []
 
     officer = open_pages(city, OFFICER)
     url = f"/department/offers/{offer_list}"
@@ -146,10 +150,82 @@ def test_a_tick_for_other_grants_than_were_shown_approves_nothing(city):
     offer_list = city.upload(ann, bob)
     seen = review(city, offer_list)
     grant_without_list(bob)
+    city.call("check_offer_list", offer_list, actor=OFFICER)
     for seen_at in (review(city, offer_list)["seen_at"], "", "2020-01-01T00:00:00"):
         with pytest.raises(ActionNotAllowed, match="changed"):
             approve(city, offer_list, None, seen=seen | {"seen_at": seen_at})
     assert city.read(offer_list)["status"] == "in-review"
+
+
+def test_a_view_decrypts_only_the_rows_of_its_page(city, monkeypatch):
+    rows = [["陈大山", new_id_number(), 600] for _ in range(3 * PAGE_SIZE)]
+    url = post_list(open_pages(city, EDITOR), rows).headers["Location"]
+    offer_list = url.rpartition("/")[2]
+    officer = open_pages(city, OFFICER)
+    decrypt = store._decrypt
+    decrypted = []
+
+    def count_and_decrypt(ciphers, offer, content):
+        decrypted.append(offer)
+        return decrypt(ciphers, offer, content)
+
+    def count_view(query=""):
+        decrypted.clear()
+        assert officer.get(url + query).status_code == 200
+        return len(decrypted)
+
+    monkeypatch.setattr(store, "_decrypt", count_and_decrypt)
+    counts = [count_view(), count_view(f"?line={PAGE_SIZE}")]
+    approve(city, offer_list)
+    counts.append(count_view())
+    city.call("cancel_offer_list", offer_list, actor=EDITOR)
+    assert [*counts, count_view()] == [PAGE_SIZE + 1] * 4
+
+
+def read_seen_at(page):
+    [seen_at] = re.findall(r'name="seen_at" value="([^"]+)"', html.unescape(page.text))
+    return {"seen_at": seen_at}
+
+
+@pytest.mark.parametrize("is_replaced", [False, True])
+def test_an_old_check_approves_nothing_if_a_new_one_finds_more(city, monkeypatch, is_replaced):
+    ann = Person(city)
+    offer_list = city.upload(ann)
+    url = f"/department/offers/{offer_list}"
+    officer = open_pages(city, OFFICER)
+    old = officer.get(url)
+    grant_without_list(ann)
+    assert "上次核查" in old.text
+    if is_replaced:
+        city.call("check_offer_list", offer_list, actor=EDITOR)
+    monkeypatch.setattr(check, "READING_TIME", timedelta(0))
+    refused = officer.post(url, data=read_seen_at(old))
+    assert (refused.status_code, city.read(offer_list)["status"]) == (409, "in-review")
+    assert 'name="tick"' in refused.text
+    assert officer.post(url, data=read_seen_at(refused)).status_code == 303
+
+
+def test_the_check_follows_its_button_and_a_cancelled_row(city):
+    ann, bob = Person(city), Person(city)
+    offer_list = city.upload(ann, bob)
+    assert list_groups(city, offer_list) == {}
+    grant_without_list(ann)
+    grant_without_list(bob)
+    assert open_pages(city, OFFICER).post(f"/department/offers/{offer_list}/check").status_code == 303
+    assert list_groups(city, offer_list) == {None: [2, 3]}
+    city.call("cancel_offer", offer_list, 2, actor=OFFICER)
+    assert list_groups(city, offer_list) == {None: [3]}
+    with pytest.raises(NotFound):
+        city.call("check_offer_list", offer_list, actor=replace(OFFICER, department="police"))
+
+
+def test_a_list_without_a_saved_check_is_checked_when_it_is_opened(city):
+    ann = Person(city)
+    offer_list = city.upload(ann)
+    grant_without_list(ann)
+    first = review(city, offer_list)
+    assert [group["lines"] for group in first["earlier"]] == [[2]]
+    assert review(city, offer_list) == first
 
 
 def approve_as_0_6(city, person):

@@ -239,8 +239,8 @@ def test_the_largest_list_is_saved_and_one_more_row_is_refused(city):
     assert editor.post(url).status_code == 409
     assert len(read_workbook(editor.get(f"{url}/export.xlsx"))[1]) == 20_001
     again = post_list(editor, rows[1:], title="重复").headers["Location"]
-    assert city.read(again.rpartition("/")[2])["overlaps"][0]["rows"] == 20_000
     review = city.call("get_offer_list_review", again.rpartition("/")[2], actor=OFFICER)
+    assert len(review["overlaps"][0]["lines"]) == 20_000
     assert (review["earlier"], review["names"]["not-compared"]) == ([], 20_000)
 
 
@@ -268,7 +268,7 @@ def test_the_reviewer_sees_the_overlap_and_the_second_of_two_lists_goes_to_an_of
     second = city.offer(Person(city), ann, Person(city))
     city.call("cancel_offer", second, 4, actor=EDITOR)
     found = city.read(second)
-    assert found["overlaps"] == [{"title": "去年", "rows": 1, "first_lines": [3]}]
+    assert city.check(second)["overlaps"] == [{"title": "去年", "lines": [3]}]
     assert found["totals"][0]["value"] == "650.00"
     for decision, left in (("approved", ["50.00"]), (None, [])):
         assert ann.file()["decision"] == decision
@@ -299,7 +299,7 @@ def test_a_page_and_a_download_cost_no_statement_for_a_row(city):
         again = city.upload(*people)
         with counting(city.database) as statements:
             city.read(offer_list)
-            city.call("get_offer_list_review", again, actor=OFFICER)
+            city.check(again)
             city.call("get_offer_export", offer_list, actor=EDITOR)
         costs.append(
             len([statement for statement in statements if "revision" not in statement and "city_" not in statement])
@@ -384,20 +384,20 @@ def test_a_key_rotation_neither_loses_nor_doubles_an_offer(city):
     ann = Person(rotating)
     bob = Person(rotating)
     offer_list = city.offer(ann, bob)
-    assert rotating.read(offer_list)["overlaps"] is None
+    assert rotating.check(offer_list)["overlaps"] is None
     assert ann.file()["decision"] == "approved"
     assert store.rehash(city.database, ciphers_of(new_key, KEY))
-    assert rotating.read(offer_list)["overlaps"] == []
+    assert rotating.check(offer_list)["overlaps"] == []
     assert (ann.offers(), bob.offers()) == ([], ["600.00"])
     bob.city = city
     assert bob.offers() == []
     store.rehash(city.database, CIPHERS)
-    assert city.call("get_offer_list_review", offer_list, actor=OFFICER)["earlier"] is None
+    assert city.check(offer_list)["earlier"] is None
     waiting = bob.file()
     assert city.case_file(waiting)["referral_reasons"] == ["history-unknown"]
     city.act(waiting["number"], "withdraw", bob.actor)
     backfill_holders(city.database, city.run(load_catalogue), ciphers_of(KEY, new_key), [CIPHERS.answers.id])
-    assert city.call("get_offer_list_review", offer_list, actor=OFFICER)["earlier"] == []
+    assert city.check(offer_list)["earlier"] == []
     assert bob.offers() == ["600.00"]
 
 
