@@ -10,7 +10,7 @@ from tests.journeys.channels import WEB
 from tests.journeys.city import DEPARTMENT, PASSWORD, REGION, City
 from tests.journeys.dimensions import Combination
 from tests.journeys.model import Agent, Company, Journey, Person
-from tests.journeys.offer_lists import offer
+from tests.journeys.offer_lists import offer_in_job
 from tests.journeys.records import take_proof
 from tests.journeys.story import arrive
 from tests.support.e2e.reporting_site import ReportingSite
@@ -85,7 +85,7 @@ def leave_traces(city: City, journey_id: str) -> Journey:
         _use_account(journey, decided)
         _apply_at_another_site(city, filer.person)
     else:
-        offer(city, Listed().publish(city).code, filer.person)
+        offer_in_job(city, Listed().publish(city).code, filer.person)
     return journey
 
 
