@@ -45,9 +45,11 @@ async def _never_disconnect() -> Message:
 
 
 def _make_digest(path: str, posted: FormData, files: Sequence[bytes]) -> str:
-    # a script removes that field between two clicks
-    fields = [(name, value) for name, value in posted.multi_items() if name != SEEN_AT]
-    digest = hashlib.sha256(ascii((path, fields)).encode())
+    digest = hashlib.sha256(path.encode())
+    for name, value in posted.multi_items():
+        # a script may remove this field between two clicks
+        if name != SEEN_AT:
+            digest.update(ascii((name, value)).encode())
     for file in files:
         digest.update(hashlib.sha256(file).digest())
     return digest.hexdigest()

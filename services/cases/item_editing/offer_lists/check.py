@@ -60,9 +60,11 @@ class _Inspection:
     def summarize(self, now: datetime) -> ListCheck:
         earlier = None
         if self.grants is not None:
-            earlier = [_summarize_group(group) for group in _group(self.grants).values()]
+            earlier = list(map(_summarize_group, _group(self.grants).values()))
         findings = Findings(earlier, self.overlaps, self.referred_lines, self.lines_by_comparison["differs"])
-        names = {comparison: len(lines) for comparison, lines in self.lines_by_comparison.items()}
+        names = {}
+        for comparison, lines in self.lines_by_comparison.items():
+            names[comparison] = len(lines)
         return ListCheck(now, findings, names)
 
 
@@ -202,9 +204,13 @@ def _make_tick(group: Sequence[_Grant]) -> str:
     return hashlib.sha256(repr(sorted((grant.line, grant.case) for grant in group)).encode()).hexdigest()
 
 
-def _compare_names(tx: Transaction, offers: Sequence[Offer]) -> dict[Comparison, list[int]]:
+def load_companies(tx: Transaction, offers: Sequence[Offer]) -> dict[str, Company]:
     codes = [offer.entitlement.number for offer in offers if offer.entitlement.is_company]
-    companies = parties.load_by_codes(tx.session, codes)
+    return parties.load_by_codes(tx.session, codes)
+
+
+def _compare_names(tx: Transaction, offers: Sequence[Offer]) -> dict[Comparison, list[int]]:
+    companies = load_companies(tx, offers)
     lines: dict[Comparison, list[int]] = {"same": [], "differs": [], "not-compared": []}
     for offer in sliced(offers):
         comparison = _compare_name(offer, companies.get(offer.entitlement.number))

@@ -9,11 +9,10 @@ from chassis.domain.responses.offers import GrantGroup, ListReview, OtherName
 from services.cases.core.offers import check_store, list_store, meaning, store, unread_store
 from services.cases.core.offers.check_store import EarlierGrants
 from services.cases.core.offers.domain import OfferList
-from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
 from services.cases.filing.automatic.promise import is_instant
 from services.cases.item_editing.offer_lists import access
-from services.cases.item_editing.offer_lists.check import check_rows
+from services.cases.item_editing.offer_lists.check import check_rows, load_companies
 from services.cases.item_editing.offer_lists.queries import PAGE_SIZE
 
 
@@ -73,10 +72,11 @@ def _describe_other_names(
 ) -> list[OtherName]:
     shown = [line for line in lines if line >= first_line][:PAGE_SIZE]
     offers = store.load_lines(tx, offer_list.id, shown)
-    codes = [offer.entitlement.number for offer in offers if offer.entitlement.is_company]
-    companies = parties.load_by_codes(tx.session, codes)
+    companies = load_companies(tx, offers)
     names: list[OtherName] = []
     for offer in offers:
-        company = companies.get(offer.entitlement.number)
-        names.append({"line": offer.line, "listed": offer.entitlement.name, "known": company.name if company else None})
+        known = None
+        if company := companies.get(offer.entitlement.number):
+            known = company.name
+        names.append(OtherName(line=offer.line, listed=offer.entitlement.name, known=known))
     return names
