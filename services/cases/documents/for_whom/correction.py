@@ -29,7 +29,10 @@ def find_question(tx: Transaction, subject: Subject) -> ForWhomQuestion | None:
     if not (choices or has_account):
         return None
     outdated = {choice: person_change.list_outdated(tx.actor, item, filed, choice) for choice in choices}
-    return {"choices": choices, "has_account": has_account, "outdated": outdated}
+    asked: ForWhomQuestion = {"choices": choices, "has_account": has_account, "outdated": outdated}
+    if subject.for_whom.account and question.requires_account(tx.catalogue, item):
+        asked["requires_account"] = True
+    return asked
 
 
 def list_missing_account(tx: Transaction, subject: Subject) -> list[Missing]:

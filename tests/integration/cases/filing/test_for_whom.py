@@ -218,6 +218,7 @@ def test_a_benefit_that_is_paid_by_transfer_is_not_filed_without_an_account(city
     with pytest.raises(InvalidInput, match="/for_whom/account/number"):
         file(city, "fund", None)
     city.act(number, "request_correction")
+    assert "银行账号（选填）" not in re.sub(r"<[^>]*>|\s", "", Applicant(city, f"/cases/{number}/correct").page.text)
     with pytest.raises(InvalidInput, match="/for_whom/account/number"):
         city.act(number, "correct", city.citizen, for_whom={"relation": "self"})
 
