@@ -53,7 +53,7 @@ _ACCOUNT: Final = re.compile(r"[\w.~-]{1,64}")
 class WorklistQuery:
     """`assigned` is the account of an officer, to show only their cases, or what they have done today. `given` and
     `left` say how many cases were just assigned, and how many were not. `answered` says that the officer has just given
-    an opinion."""
+    an opinion, and `no_next` that they have asked for the next case in vain."""
 
     shown: Annotated[str, Field(max_length=20)] = SHOWN[0]
     cursor: Annotated[str | None, Field(max_length=200)] = None
@@ -62,6 +62,7 @@ class WorklistQuery:
     given: Annotated[int | None, Field(ge=0, le=1000)] = None
     left: Annotated[int, Field(ge=0, le=1000)] = 0
     answered: bool = False
+    no_next: bool = False
 
 
 _VALIDATOR: Final = TypeAdapter(WorklistQuery)
@@ -106,6 +107,7 @@ async def _page(page: Page, query: WorklistQuery, status: int = 200) -> Response
         given=query.given,
         left=query.left,
         has_answered=query.answered,
+        has_no_next=query.no_next,
         just_granted=await approval_fields.just_granted(page),
         is_other_work_unknown=others is None,
         done=just_decided.find_decision(page),
@@ -189,6 +191,8 @@ async def take_next_case(page: ThisPage) -> Response:
     """
     posted = await page.form()
     number = await page.call(cases.take_next_work, text_in(posted, "after")[:40], "acted" in posted)
+    if number is None:
+        return _redirect_to(None, list_in(posted), {"no_next": "1"})
     return _redirect_to(number, list_in(posted))
 
 

@@ -794,7 +794,13 @@ def test_the_worklist_says_if_other_work_cannot_be_counted(counts) -> None:
     assert ("It is not known right now" in shown) is (counts != {})
 
 
-@pytest.mark.parametrize(("following", "leads_to"), [("OH-2", "/cases/OH-2"), (None, "/work")])
+def test_the_worklist_says_that_there_is_no_next_case() -> None:
+    answers = {"cases.list_work": {"items": [], "next": None}, "rating.get_work_counts": {}}
+    _, client = signed_in(answers, roles=["officer"])
+    assert "No other case is free" in client.get("/work?no_next=1", headers={"Accept-Language": "en"}).text
+
+
+@pytest.mark.parametrize(("following", "leads_to"), [("OH-2", "/cases/OH-2"), (None, "/work?no_next=1")])
 def test_the_next_case_is_reserved_by_a_post(following: str | None, leads_to: str) -> None:
     rpc, client = signed_in({"cases.take_next_work": following}, roles=["officer"])
     assert client.post("/work/next", data={"after": "OH-1"}).headers["location"] == leads_to
