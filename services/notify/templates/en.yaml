@@ -978,9 +978,9 @@ events:
       {% endif %}
 
   case.delivered:
-    subject: "Your result was handed over or posted: {{ item }}"
+    subject: "Your result was downloaded, handed over or posted: {{ item }}"
     body: |
-      The result of "{{ item }}" ({{ number }}) has been handed over or posted to you.
+      The result of "{{ item }}" ({{ number }}) has been downloaded, handed over or posted.
 
       Open your application to see which. The post may take a few days. If you do not get the result, please contact the department.
 
