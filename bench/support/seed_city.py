@@ -166,6 +166,12 @@ _CASES: Final = (
         content="''",
         more=f" WHERE sample.id = (SELECT id FROM results ORDER BY number LIMIT 1) AND {_LACKS_RESULT}",
     ),
+    # Otherwise the seal worker, when it next starts, spends hours on the results of the last weeks.
+    """
+    INSERT INTO result_seals (result, id, due_since)
+    SELECT id, gen_random_uuid(), issued_at FROM results WHERE issued_at > now() - interval '60 days'
+    ON CONFLICT DO NOTHING
+    """,
     f"""
     INSERT INTO external_cases (number, key, client, applicant, sub_hash, item, site, department, region, kind, version,
         status, decision, steps, is_notified, is_rated, submitted_at, changed_at, closed_at, has_rectification,
