@@ -100,9 +100,10 @@ _LIST_OF_MANY = text(
     " WHERE (number = ANY (CAST(:numbers AS text[])) OR draft = ANY (CAST(:drafts AS uuid[])))"
     " AND status <> 'abandoned' ORDER BY created_at, id"
 )
+# with `IN` in place of `ANY`, PostgreSQL reads all attachments
 _LIST_OF_JOINT = text(
     f"SELECT {_COLUMNS} FROM attachments"  # noqa: S608
-    " WHERE (joint = :joint OR number IN (SELECT number FROM joint_parts WHERE joint = :joint))"
+    " WHERE (joint = :joint OR number = ANY (ARRAY(SELECT number FROM joint_parts WHERE joint = :joint)))"
     " AND status <> 'abandoned' ORDER BY created_at, id"
 )
 # the newest cases first, each with its files in order; a file of a joint case is found through the part it is saved

@@ -32,7 +32,7 @@ from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core import encryption
-from services.cases.documents.attachments import commands, domain
+from services.cases.documents.attachments import commands, domain, store
 from services.cases.documents.evidence import applicant_decisions, consent
 from services.cases.documents.evidence import commands as evidence
 from services.cases.filing.drafts import commands as drafts
@@ -698,3 +698,17 @@ def test_earlier_files_of_many_cases_take_as_many_statements_as_one(hall):
             assert hall.call("list_earlier_files", {"draft": draft})
         made.append(len(statements))
     assert made[0] == made[1]
+
+
+def test_the_files_of_a_joint_case_are_found_without_reading_all_files(cases_database):
+    many = """
+        INSERT INTO attachments (id, applicant, document, name, length, channel, created_at, expires_at)
+        SELECT gen_random_uuid(), n, 'photo', '', 1, 'web', now(), now() FROM generate_series(1, 10000) AS n
+    """
+    scans = text("SELECT seq_scan FROM pg_stat_xact_user_tables WHERE relname = 'attachments'")
+    with cases_database.transaction() as session:
+        session.execute(text(f"{many}; ANALYZE attachments"))
+        before = session.execute(scans).scalar_one()
+        assert store.list_of_joint(session, None, "202603010000000017") == []
+        assert session.execute(scans).scalar_one() == before
+        session.rollback()
