@@ -556,7 +556,7 @@ events:
   work.signer-lacking:
     subject: "Nobody can review or sign: {{ item }} ({{ number }})"
     body: |
-      The proposed decision on case {{ number }} ("{{ item }}") is waiting, but none of the named people may review or sign it. Nobody may act twice on a case, or on a case of their own.
+      The proposed decision on case {{ number }} ("{{ item }}") is waiting, but nobody can review or sign it. Nobody is named, or those named have left, have acted in it already, or are related to it.
 
       Please name another reviewer or signer. The clock keeps running.
 
