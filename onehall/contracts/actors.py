@@ -230,6 +230,11 @@ class Actor:
         return self.act is not None and self.mandate is None and self.channel == "hall" and self.acr in (1, 2)
 
     @property
+    def is_by_written_authority(self) -> bool:
+        """Whether a clerk acts for somebody who has sent a messenger."""
+        return self.is_absent and not self.guardian_at_counter
+
+    @property
     def guardian_at_counter(self) -> str | None:
         """The guardian who is at the counter while a clerk acts for their ward."""
         return None if self.is_company else self.visitor

@@ -13,6 +13,7 @@ from gateway.i18n import Catalogue
 from gateway.pages.cases import action_forms, status_text, workflow_steps
 from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.progress_by_code import code_of, url_of
+from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
 from gateway.rpc.methods import cases
 from gateway.web.outcome_words import find_wording
@@ -91,7 +92,14 @@ def _list_needed(file: CaseFile, translate: Catalogue) -> list[str]:
     """Return what the applicant still has to bring. Somebody who has only the receipt reads it nowhere else."""
     if requested := action_forms.missing_of(file, translate):
         return requested
-    if file["case"]["status"] != "submitted":
-        return []
+    status = file["case"]["status"]
+    missing = set()
+    if status == "submitted":
+        missing.update(file["documents"]["missing"])
+    # a case can be accepted without its certificate's photo, but not approved
+    if status in ("submitted", "accepted"):
+        photo = missing_certificate_photo.printed_in(file["item"])
+        if not any(each["code"] == photo and each["files"] for each in file["documents"]["asked"]):
+            missing.add(photo)
     names = document_names(file["item"], translate)
-    return [name for code, name in names.items() if code in file["documents"]["missing"]]
+    return [name for code, name in names.items() if code in missing]

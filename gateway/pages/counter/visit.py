@@ -175,6 +175,8 @@ async def do_next(page: ThisPage, number: str) -> Response:
     documents, or confirm a step of the citizen."""
     posted = await page.form()
     action, seen = text_in(posted, "action"), seen_in(posted)
+    if action == RECORD_VISIT and page.actor.is_by_written_authority:
+        raise NotPermitted(RECORD_VISIT)
     clerk = await clerk_of(page)
     try:
         if action == ACCEPT:

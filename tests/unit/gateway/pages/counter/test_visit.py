@@ -334,12 +334,26 @@ def test_the_receipt_reminds_the_clerk_of_documents_for_another_region(papers: s
     assert "will start when" not in page
 
 
-@pytest.mark.parametrize("is_awaited", [True, False])
-def test_an_awaited_visit_is_recorded_on_the_receipt_before_it_is_printed(is_awaited: bool) -> None:
+def at_visit_step(is_awaited):
     item = FILE["item"] | {"steps": [{"code": "visit", "name": {"en": "Visit"}, "in_person": True}]}
     steps = {"current": "visit", "is_awaited": is_awaited}
     file = FILE | {"case": CASE | {"status": "accepted", "step": "visit"}, "item": item, "steps": steps}
-    rpc, gateway = serving(**{"cases.get_case_file": file})
+    return {"cases.get_case_file": file}
+
+
+def test_a_messenger_does_not_make_the_applicants_visit() -> None:
+    absent = visit_of(make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"}, acr="2"))
+    rpc, gateway = serving(**at_visit_step(True), **{"identity.get_visit": absent})
+    page = gateway.get("/hall/visit/cases/OH-1/receipt", headers=EN).text
+    assert "Next applicant" in page
+    assert 'value="record_visit"' not in page
+    assert gateway.post("/hall/visit/cases/OH-1/next", data={"action": "record_visit"}).status_code == 403
+    assert rpc.of("cases.act_on_case") == []
+
+
+@pytest.mark.parametrize("is_awaited", [True, False])
+def test_an_awaited_visit_is_recorded_on_the_receipt_before_it_is_printed(is_awaited: bool) -> None:
+    rpc, gateway = serving(**at_visit_step(is_awaited))
     receipt = "/hall/visit/cases/OH-1/receipt"
     page = gateway.get(receipt, headers=EN).text
     assert ('value="record_visit"' in page) == is_awaited

@@ -56,6 +56,13 @@ def test_the_counter_takes_a_photo_that_an_answer_on_the_same_page_asks_for(grou
     assert (translate("counter-photo.needed") in filed.text) == (ground == "home")
 
 
+@pytest.mark.parametrize("documents", [LACKING, PRESENT])
+def test_the_receipt_of_an_accepted_case_names_the_photo_that_is_still_needed(documents: dict[str, Any]) -> None:
+    _, gateway = serving(**{"cases.get_case_file": FILE | {"item": CARD, "case": ACCEPTED, "documents": documents}})
+    page = gateway.get("/hall/visit/cases/OH-1/receipt", headers=EN).text
+    assert ("<strong>Photo</strong>" in page) == (documents is LACKING)
+
+
 def test_without_the_photo_the_page_asks_for_it_instead_of_approving() -> None:
     rpc, gateway = staff(file=OFFERED | {"documents": LACKING}, ask_for_photo=None)
     page = gateway.get(PAGE, headers=EN).text
