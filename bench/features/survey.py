@@ -31,6 +31,8 @@ MIN_PEOPLE: Final = 1_000
 MAX_UNITS: Final = 10
 MAX_UNITS_WITHOUT_PROGRESS: Final = 500
 _IS_DOWNLOAD: Final = re.compile(r"\.(xlsx|csv|pdf|json)\b|/data/files")
+_IS_STATISTICS: Final = re.compile(r"/work/statistics|/statistics/cases")
+"""No journey opens these. Their exact medians read each request for evidence in the period, so they grow with them."""
 _SEEDING_TIMEOUT: Final = 2 * 3600
 
 
@@ -95,7 +97,7 @@ def _choose_aim(name: str) -> int | None:
     # A password's hash is slow on purpose.
     if name == CHECK_PASSWORD:
         return None
-    if name == SIGN_SEVERAL or _IS_DOWNLOAD.search(name):
+    if name == SIGN_SEVERAL or _IS_DOWNLOAD.search(name) or _IS_STATISTICS.search(name):
         return MAX_UNITS_WITHOUT_PROGRESS
     return MAX_UNITS
 
