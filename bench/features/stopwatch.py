@@ -6,6 +6,7 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Final
 
 import httpx2
@@ -67,6 +68,10 @@ class Stopwatch:
         before = self._read_cpu()
         response = request()
         after = self._read_cpu()
+        if response.status_code == HTTPStatus.TOO_MANY_REQUESTS:
+            # the channels together download one result more often than a person may in a minute
+            time.sleep(int(response.headers["Retry-After"]))
+            return self._time(request)
         if response.is_error:
             response.raise_for_status()
         cpu = 0.0
