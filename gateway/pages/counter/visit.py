@@ -186,7 +186,7 @@ async def do_next(page: ThisPage, number: str) -> Response:
             # nobody can record their own visit
             call = page.rpc.by(clerk.actor).call if action == RECORD_VISIT else page.call
             await call(cases.act_on_case, number, CONFIRM, None, None, None, version_in(posted))
-            if text_in(posted, "then") == "receipt":
+            if text_in(posted, "_then") == "receipt":
                 return RedirectResponse(f"{START}cases/{number}/receipt", 303)
             return RedirectResponse(f"{START}?done={CONFIRM}", 303)
         if action == DELIVER:
