@@ -85,6 +85,7 @@ def _document_names(file: CaseFile, translate: Catalogue) -> list[str]:
     seen."""
     found, names = file["documents"], document_names(file["item"], translate)
     there = {each["code"] for each in found["asked"] if each["files"]}.union(found["seen"])
+    there -= _list_lacking_photo(file)
     return [name for code, name in names.items() if code in there]
 
 
@@ -93,13 +94,20 @@ def _list_needed(file: CaseFile, translate: Catalogue) -> list[str]:
     if requested := action_forms.missing_of(file, translate):
         return requested
     status = file["case"]["status"]
-    missing = set()
+    missing: set[str] = set()
     if status == "submitted":
         missing.update(file["documents"]["missing"])
     # a case can be accepted without its certificate's photo, but not approved
     if status in ("submitted", "accepted"):
-        photo = missing_certificate_photo.printed_in(file["item"])
-        if not any(each["code"] == photo and each["files"] for each in file["documents"]["asked"]):
-            missing.add(photo)
+        missing |= _list_lacking_photo(file)
     names = document_names(file["item"], translate)
     return [name for code, name in names.items() if code in missing]
+
+
+def _list_lacking_photo(file: CaseFile) -> set[str]:
+    """Seeing the certificate's photo is not enough. One that was just taken counts, although it is not scanned yet."""
+    photo = missing_certificate_photo.printed_in(file["item"])
+    with_files = {each["code"] for each in file["documents"]["asked"] if each["files"]}
+    if photo and photo not in with_files:
+        return {photo}
+    return set()

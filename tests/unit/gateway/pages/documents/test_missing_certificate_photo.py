@@ -61,6 +61,7 @@ def test_the_receipt_of_an_accepted_case_names_the_photo_that_is_still_needed(do
     _, gateway = serving(**{"cases.get_case_file": FILE | {"item": CARD, "case": ACCEPTED, "documents": documents}})
     page = gateway.get("/hall/visit/cases/OH-1/receipt", headers=EN).text
     assert ("<strong>Photo</strong>" in page) == (documents is LACKING)
+    assert ("<li>Photo</li>" in page) == (documents is PRESENT), "a photo that was only seen is not handed in"
 
 
 def test_without_the_photo_the_page_asks_for_it_instead_of_approving() -> None:
