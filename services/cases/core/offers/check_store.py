@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from typing import Final
 
 from pydantic import TypeAdapter
@@ -15,6 +16,10 @@ from onehall.contracts.identity_verification import Comparison
 
 _LOAD: Final = text("SELECT CAST(last_check AS text) FROM offer_lists WHERE id = :id")
 _SAVE: Final = text("UPDATE offer_lists SET last_check = :check WHERE id = :id")
+_HASH_OTHERS: Final = text(
+    "SELECT md5(coalesce(string_agg(concat(id, status), '' ORDER BY id), '')) FROM offer_lists"
+    " WHERE item = ANY (:items) AND id <> :id AND last_day >= :today"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,10 +42,28 @@ class Findings:
     referred_lines: list[int]
     other_name_lines: list[int]
 
+    def list_subjects(self) -> set[tuple[str, object]]:
+        """Return what an approver is warned of, apart from how many people another list has or has paid."""
+        subjects: set[tuple[str, object]] = set()
+        if self.earlier is None or self.overlaps is None:
+            subjects.add(("unknown", None))
+        for group in self.earlier or ():
+            subjects.add(("paid", group.list_id))
+        for overlap in self.overlaps or ():
+            subjects.add(("listed", overlap["title"]))
+        for line in self.referred_lines:
+            subjects.add(("referred", line))
+        for line in self.other_name_lines:
+            subjects.add(("named", line))
+        return subjects
+
 
 @dataclass(frozen=True, slots=True)
 class ListCheck:
+    """`other_lists` is the result of `hash_other_lists` at that time."""
+
     checked_at: datetime
+    other_lists: str
     findings: Findings
     names: dict[Comparison, int]
 
@@ -57,3 +80,9 @@ def load(session: Session, list_id: str) -> ListCheck | None:
 
 def save(session: Session, list_id: str, check: ListCheck) -> None:
     session.execute(_SAVE, {"id": list_id, "check": _JSON.dump_json(check).decode()})
+
+
+def hash_other_lists(session: Session, list_id: str, items: Collection[str], today: date) -> str:
+    """The hash changes when another list of these items is uploaded, approved or cancelled, or ends."""
+    values = {"id": list_id, "items": list(items), "today": today}
+    return str(session.execute(_HASH_OTHERS, values).scalar_one())

@@ -1,8 +1,8 @@
 """Finds what would send the unused rows of a list to an officer, and saves what the approver ticks.
 
 A check decrypts every row and looks up its earlier cases, which takes too long for each view of a long list. So it is
-saved whenever the list changes or somebody asks for it, and the page shows it with its time. No decision rests on a
-saved check: the approval makes a new one, and each confirmation looks up its own row.
+saved until this list or another of its benefit changes, or somebody asks for a new one. The page shows it with its
+time. No decision rests on a saved check: the approval makes a new one, and each confirmation looks up its own row.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ from services.cases.rules.case_number import filing_day
 from services.cases.rules.company import Company
 
 READING_TIME: Final = timedelta(minutes=10)
-"""What has happened since so recent a check stops no approval, or a running list would keep the page outdated."""
+"""For so long, a list that the check has named may pay further people, or its payments would stop every approval."""
 _WITHOUT_LIST: Final = "without-list"
 _HOLDERS_AT_ONCE: Final = 100
 """Other calls wait while their numbers are hashed."""
@@ -52,6 +52,7 @@ class _Grant:
 class _Inspection:
     """`grants` are those that are not ticked yet, or None if there may be others."""
 
+    other_lists: str
     grants: list[_Grant] | None
     overlaps: list[Overlap] | None
     referred_lines: list[int]
@@ -65,7 +66,15 @@ class _Inspection:
         names = {}
         for comparison, lines in self.lines_by_comparison.items():
             names[comparison] = len(lines)
-        return ListCheck(now, findings, names)
+        return ListCheck(now, self.other_lists, findings, names)
+
+
+def find_saved(tx: Transaction, offer_list: OfferList) -> ListCheck | None:
+    """Return the saved check, unless the other lists have changed since."""
+    saved = check_store.load(tx.session, offer_list.id)
+    if saved is None or saved.other_lists != _hash_other_lists(tx, offer_list):
+        return None
+    return saved
 
 
 def check_rows(tx: Transaction, offer_list: OfferList) -> ListCheck:
@@ -83,14 +92,19 @@ def check_at_approval(tx: Transaction, offer_list: OfferList, ticks: Ticks) -> l
     saved = check_store.load(tx.session, offer_list.id) or current
     seen_at = _read_seen_at(ticks, saved)
     # if a later check has replaced the one that was read, it is not known what that one said
-    is_unchanged = saved.checked_at == seen_at and saved.findings == current.findings
-    if not is_unchanged and tx.now - seen_at > READING_TIME:
+    if saved.checked_at != seen_at or not _still_holds(saved, current):
         raise ActionNotAllowed("approve_offer_list", "changed")
     ticked = _find_ticked(inspection.grants or [], ticks["groups"], seen_at)
     if ticked:
         current = _save_ticked(tx, offer_list, inspection, ticked).summarize(tx.now)
     check_store.save(tx.session, offer_list.id, current)
     return list(ticked)
+
+
+def _still_holds(read: ListCheck, current: ListCheck) -> bool:
+    if current.checked_at - read.checked_at > READING_TIME:
+        return current.findings == read.findings
+    return current.findings.list_subjects() <= read.findings.list_subjects()
 
 
 def _read_seen_at(ticks: Ticks, saved: ListCheck) -> datetime:
@@ -126,14 +140,22 @@ def _save_ticked(
 
 
 def _inspect(tx: Transaction, offer_list: OfferList) -> _Inspection:
+    # read first, so that a list that changes during the check causes another check
+    other_lists = _hash_other_lists(tx, offer_list)
     offers = _load_unused(tx, offer_list)
     holdings = _load_holdings(tx, offer_list, offers)
     return _Inspection(
+        other_lists=other_lists,
         grants=_find_grants(tx, offer_list, holdings),
         overlaps=_find_overlaps(tx, offer_list),
         referred_lines=[offer.line for offer, found in holdings if found.refusals],
         lines_by_comparison=_compare_names(tx, offers),
     )
+
+
+def _hash_other_lists(tx: Transaction, offer_list: OfferList) -> str:
+    items = find_scope(tx.catalogue, offer_list.item).codes
+    return check_store.hash_other_lists(tx.session, offer_list.id, items, filing_day(tx.now))
 
 
 def _find_overlaps(tx: Transaction, offer_list: OfferList) -> list[Overlap] | None:

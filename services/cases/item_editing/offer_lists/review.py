@@ -6,19 +6,19 @@ from collections.abc import Sequence
 from typing import Literal
 
 from chassis.domain.responses.offers import GrantGroup, ListReview, OtherName
-from services.cases.core.offers import check_store, list_store, meaning, store, unread_store
+from services.cases.core.offers import list_store, meaning, store, unread_store
 from services.cases.core.offers.check_store import EarlierGrants
 from services.cases.core.offers.domain import OfferList
 from services.cases.core.transaction import Transaction
 from services.cases.filing.automatic.promise import is_instant
 from services.cases.item_editing.offer_lists import access
-from services.cases.item_editing.offer_lists.check import check_rows, load_companies
+from services.cases.item_editing.offer_lists.check import check_rows, find_saved, load_companies
 from services.cases.item_editing.offer_lists.queries import PAGE_SIZE
 
 
 def get_offer_list_review(tx: Transaction, list_id: str, first_line: int = 0, unread_page: int = 1) -> ListReview:
     offer_list = access.require_list(tx, list_id)
-    check = check_store.load(tx.session, offer_list.id)
+    check = find_saved(tx, offer_list)
     if check is None:
         check = check_rows(tx, access.lock_list(tx, list_id))
     findings = check.findings

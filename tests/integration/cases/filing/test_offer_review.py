@@ -188,7 +188,7 @@ def read_seen_at(page):
 
 
 @pytest.mark.parametrize("is_replaced", [False, True])
-def test_an_old_check_approves_nothing_if_a_new_one_finds_more(city, monkeypatch, is_replaced):
+def test_a_check_approves_nothing_if_a_new_one_finds_another_payment(city, is_replaced):
     ann = Person(city)
     offer_list = city.upload(ann)
     url = f"/department/offers/{offer_list}"
@@ -198,11 +198,37 @@ def test_an_old_check_approves_nothing_if_a_new_one_finds_more(city, monkeypatch
     assert "上次核查" in old.text
     if is_replaced:
         city.call("check_offer_list", offer_list, actor=EDITOR)
-    monkeypatch.setattr(check, "READING_TIME", timedelta(0))
     refused = officer.post(url, data=read_seen_at(old))
     assert (refused.status_code, city.read(offer_list)["status"]) == (409, "in-review")
     assert 'name="tick"' in refused.text
     assert officer.post(url, data=read_seen_at(refused)).status_code == 303
+
+
+def test_further_payments_of_a_list_that_was_shown_stop_only_a_late_approval(city, monkeypatch):
+    ann, bob = Person(city), Person(city)
+    city.offer(ann, bob, title="一月")
+    ann.file()
+    offer_list = city.upload(ann, bob)
+    seen = review(city, offer_list)
+    bob.file()
+    with monkeypatch.context() as late:
+        late.setattr(check, "READING_TIME", timedelta(seconds=-1))
+        with pytest.raises(ActionNotAllowed, match="changed"):
+            approve(city, offer_list, seen=seen)
+    approve(city, offer_list, seen=seen)
+
+
+def test_a_list_is_not_approved_unaware_of_its_correction(city):
+    ann = Person(city)
+    wrong = city.upload(ann, title="有误")
+    seen = review(city, wrong)
+    corrected = city.upload(ann, title="更正")
+    with pytest.raises(ActionNotAllowed, match="changed"):
+        approve(city, wrong, seen=seen)
+    assert review(city, wrong)["overlaps"] == [{"title": "更正", "lines": [2]}]
+    assert review(city, corrected)["overlaps"] == [{"title": "有误", "lines": [2]}]
+    city.call("cancel_offer_list", wrong, actor=EDITOR)
+    assert review(city, corrected)["overlaps"] == []
 
 
 def test_the_check_follows_its_button_and_a_cancelled_row(city):
