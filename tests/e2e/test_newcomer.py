@@ -23,6 +23,8 @@ from tests.support.e2e.pages import base, browser, translate, visiting
 from tests.support.e2e.tour import Newcomer, play_side_trip, play_tour, taking_tour
 from tests.support.servers.platforms import fresh
 
+pytestmark = pytest.mark.long
+
 __all__ = ("base", "browser")
 
 SAME_PAGE = re.compile(r"[?&](lang|text-size)=")
@@ -114,7 +116,6 @@ def verify_certificate(newcomer: Newcomer) -> None:
 
 @pytest.mark.slow
 @pytest.mark.timeout(600)
-@pytest.mark.long
 def test_the_tour_works_and_stays_in_english(browser: Browser, base: str, platform: Platform) -> None:
     """The broker keeps running here: `tests/chaos/test_platform_page.py` plays the outage."""
     assert run_summary(platform).endswith(f"{base}/tour")

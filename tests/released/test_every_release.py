@@ -24,6 +24,7 @@ from onehall.contracts.topology import SERVICES
 from services.cases.core.texts import entries, loader
 from services.rating.texts import tables as rating_tables
 from tests.harness.schema_snapshots import as_statements
+from tests.harness.variants import long
 from tests.released.release_data import restore
 from tests.support.checks.plain_answers import list_undeclared_answers, load_all_forms, read_columns
 from tests.support.checks.stored_texts import load_all_texts
@@ -65,7 +66,10 @@ class Upgraded:
         return json.loads(file.read_text()) if file.exists() else {}
 
 
-@pytest.fixture(scope="module", params=RELEASES, ids=lambda folder: folder.name)
+# The oldest data passes every migration, and the newest has the most features.
+@pytest.fixture(
+    scope="module", params=[RELEASES[0], *map(long, RELEASES[1:-1]), RELEASES[-1]], ids=lambda folder: folder.name
+)
 def upgraded(request: pytest.FixtureRequest, servers: Platform) -> Iterator[Upgraded]:
     folder: Path = request.param
     keys = servers.secret | json.loads((folder / "keys.json").read_text())

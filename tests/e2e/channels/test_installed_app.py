@@ -28,7 +28,7 @@ from tests.support.servers.processes import wait_until
 
 __all__ = ("base", "browser", "phone")
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 ADDRESS, OTHER, LATER, LOST, NEVER_SENT = "建安北路8号", "思源大道2号", "思源大道3号", "平安大道5号", "金安大道4号"
 UNNOTICED = "建安南路6号"
@@ -199,7 +199,6 @@ def test_a_continued_draft_opens_offline_with_its_saved_answers(phone, people, d
     expect(phone.locator("#current_address")).to_have_value(LATER)
 
 
-@pytest.mark.long
 def test_the_copy_of_a_draft_follows_its_autosave_and_ends_with_the_draft(phone, people):
     open_item(phone, "citizen2")
     begin_new_draft(phone)
@@ -324,7 +323,6 @@ def test_who_signs_out_leaves_nothing_on_the_phone_even_without_a_network(phone)
     expect(phone, "the sessions have ended, and not only their cookies").to_have_url(re.compile("/login"))
 
 
-@pytest.mark.long
 def test_an_open_app_finishes_a_sign_out_as_soon_as_it_has_a_network(phone):
     open_item(phone, "citizen2")
     phone.goto("/app/me")

@@ -37,7 +37,7 @@ from tests.support.fakes.sample_case_system import DOCUMENT, ITEM, ORIGINALS
 from tests.support.servers.command_line import standard_input
 from tests.support.servers.processes import wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 CALENDARS = published(None)
 SECOND_OFFICIAL = {"id": "8018", "name": "司马光"}

@@ -22,7 +22,7 @@ from tests.support.servers.processes import wait_until
 
 __all__ = ("base", "browser", "draft", "paper", "phone")
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 CARD = "#document-identity-card"
 TYPED = "建安北路28号"

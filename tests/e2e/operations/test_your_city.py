@@ -20,6 +20,8 @@ from tests.support.servers.command_line import call_command, run_command
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
 
+pytestmark = pytest.mark.long
+
 NAME = "云川市政务服务网"
 ITEM = "/items/residence-permit-330102"
 PASSWORDS = dict.fromkeys(("password", "again"), "qing shan lv shui 88")

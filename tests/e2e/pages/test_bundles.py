@@ -26,7 +26,7 @@ from tests.support.e2e.pages import (
 
 __all__ = ("base", "browser")
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 NAME = "开餐馆一件事"
 OFFICERS = {"shop": "officer", "food": "officer3", "sign": "officer4"}

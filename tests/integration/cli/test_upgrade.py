@@ -159,6 +159,7 @@ def die_after(step: Callable[..., object]) -> Callable[..., None]:
     return step_and_die
 
 
+@pytest.mark.long
 def test_an_upgrade_that_crashes_in_one_step_after_another_gives_the_same_data(
     old: City, undisturbed: dict[str, list[str]]
 ) -> None:

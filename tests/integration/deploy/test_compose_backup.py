@@ -185,6 +185,7 @@ def test_a_backup_needs_a_folder_for_its_keys(composed, tmp_path) -> None:
     assert not (tmp_path / "copy").exists()
 
 
+@pytest.mark.long
 def test_an_older_backup_that_contains_its_keys_is_restored(composed, tmp_path) -> None:
     folder = tmp_path / "older"
     assert back_up(folder, composed).returncode == 0
@@ -266,6 +267,7 @@ def test_a_backup_that_cannot_copy_your_own_files_leaves_no_folder(composed, tmp
 
 
 @pytest.mark.parametrize(("containers_left", "goes_on"), [("", True), ("0123abcd", False)])
+@pytest.mark.long
 def test_a_restore_needs_the_containers_removed_but_not_their_networks(
     composed, tmp_path, containers_left, goes_on
 ) -> None:

@@ -37,7 +37,7 @@ HALF_SWAPPED = {Local: 7, Compose: 16}
 """A step at which the previous databases have left their place, and the restored ones have not arrived."""
 
 
-@pytest.fixture(params=[Local, Compose], ids=["local", "compose"])
+@pytest.fixture(params=[Local, pytest.param(Compose, marks=pytest.mark.long)], ids=["local", "compose"])
 def site(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Restorable]:
     with closing(request.param(tmp_path)) as site:
         yield site
@@ -180,9 +180,8 @@ def test_compose_is_backed_up_and_upgraded_by_one_command(tmp_path: Path) -> Non
         assert uploaded.name in (backup / "files.list").read_text()
 
 
-@pytest.mark.parametrize(
-    ("options", "releases"), [([], [VERSION]), pytest.param(["--no-start"], [], marks=pytest.mark.long)]
-)
+@pytest.mark.long
+@pytest.mark.parametrize(("options", "releases"), [([], [VERSION]), (["--no-start"], [])])
 def test_compose_upgrades_an_older_backup_only_to_start_it(
     tmp_path: Path, options: list[str], releases: list[str]
 ) -> None:

@@ -15,7 +15,7 @@ from tests.support.e2e.pages import browser, follow, read_draft, visiting  # noq
 from tests.support.gateway.fakes import BASE, CASE, ITEM, NAME, RESULT_DRAFT, documents_of
 from tests.support.gateway.staff_case import PAGE, staff, with_worklist
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 FIELDS = {name: {"x-title": NAME, "type": "string", "maxLength": 20} for name in ("a", "b", "c", "amount")}
 RESULT = {"name": NAME, "electronic": True, "granted": {"required": ["amount"], "properties": FIELDS}}

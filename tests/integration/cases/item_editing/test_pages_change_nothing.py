@@ -10,6 +10,8 @@ from tests.support.cases.driver import LiveDriver
 from tests.support.cases.online_forms import make_source
 from tests.support.gateway.item_editing import draft_after_sending_back
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize("item", yaml_loader.read_shipped(), ids=lambda item: item["code"])
 def test_a_shipped_item_is_unchanged(cases_database, item):

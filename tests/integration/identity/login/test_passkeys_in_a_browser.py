@@ -13,7 +13,7 @@ from tests.support.identity.in_process_gateway import running_gateway
 from tests.support.identity.oauth_driver import PASSWORD
 from tests.support.identity.two_factor import Owner
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 HERE = "/account/security"
 PASSKEY_BUTTON = "form[data-passkey=get] button"
