@@ -11,7 +11,6 @@ from pydantic import TypeAdapter
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from chassis.domain.responses.offers import Overlap
 from onehall.contracts.identity_verification import Comparison
 
 _LOAD: Final = text("SELECT CAST(last_check AS text) FROM offer_lists WHERE id = :id")
@@ -34,11 +33,20 @@ class EarlierGrants:
 
 
 @dataclass(frozen=True, slots=True)
+class OtherList:
+    """Another list that can still grant the people in these lines. Titles are not unique."""
+
+    id: str
+    title: str
+    lines: list[int]
+
+
+@dataclass(frozen=True, slots=True)
 class Findings:
     """What would send unused rows to an officer. None stands for what cannot be known at the moment."""
 
     earlier: list[EarlierGrants] | None
-    overlaps: list[Overlap] | None
+    overlaps: list[OtherList] | None
     referred_lines: list[int]
     other_name_lines: list[int]
 
@@ -50,7 +58,7 @@ class Findings:
         for group in self.earlier or ():
             subjects.add(("paid", group.list_id))
         for overlap in self.overlaps or ():
-            subjects.add(("listed", overlap["title"]))
+            subjects.add(("listed", overlap.id))
         for line in self.referred_lines:
             subjects.add(("referred", line))
         for line in self.other_name_lines:

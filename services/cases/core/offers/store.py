@@ -73,7 +73,7 @@ _IS_OTHER_LIST: Final = (
 )
 _OVERLAPS: Final = text(
     f"""
-    SELECT l.title, array_agg(own.line) AS lines FROM {_FROM} JOIN offers own ON own.key_hash = o.key_hash
+    SELECT l.id, l.title, array_agg(own.line) AS lines FROM {_FROM} JOIN offers own ON own.key_hash = o.key_hash
     WHERE own.list = :list AND own.cancelled_by IS NULL AND {_IS_OTHER_LIST} AND {_STATE} IN ('open', 'with-officer')
     GROUP BY l.id ORDER BY l.uploaded_at DESC, l.id
     """

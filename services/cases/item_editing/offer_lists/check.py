@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 
-from chassis.domain.responses.offers import BATCH_SIZE, Overlap, Ticks
+from chassis.domain.responses.offers import BATCH_SIZE, Ticks
 from onehall.contracts.errors import ActionNotAllowed
 from onehall.contracts.identity_verification import Comparison
 from services.cases.catalogue.cooperative_yield import sliced
@@ -22,7 +22,7 @@ from services.cases.core.holdings.domain import Holder, Holdings
 from services.cases.core.holdings.queries import load_holdings
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.offers import check_store, list_store, store
-from services.cases.core.offers.check_store import EarlierGrants, Findings, ListCheck
+from services.cases.core.offers.check_store import EarlierGrants, Findings, ListCheck, OtherList
 from services.cases.core.offers.domain import Offer, OfferList
 from services.cases.core.offers.names import compare_company
 from services.cases.core.offers.other_periods import is_other_period
@@ -54,7 +54,7 @@ class _Inspection:
 
     other_lists: str
     grants: list[_Grant] | None
-    overlaps: list[Overlap] | None
+    overlaps: list[OtherList] | None
     referred_lines: list[int]
     lines_by_comparison: Mapping[Comparison, list[int]]
 
@@ -158,11 +158,11 @@ def _hash_other_lists(tx: Transaction, offer_list: OfferList) -> str:
     return check_store.hash_other_lists(tx.session, offer_list.id, items, filing_day(tx.now))
 
 
-def _find_overlaps(tx: Transaction, offer_list: OfferList) -> list[Overlap] | None:
+def _find_overlaps(tx: Transaction, offer_list: OfferList) -> list[OtherList] | None:
     overlaps = store.list_overlaps(tx, offer_list.id, find_scope(tx.catalogue, offer_list.item).codes)
     if overlaps is None:
         return None
-    return [Overlap(title=overlap.title, lines=sorted(overlap.lines)) for overlap in overlaps]
+    return [OtherList(str(overlap.id), overlap.title, sorted(overlap.lines)) for overlap in overlaps]
 
 
 def _load_unused(tx: Transaction, offer_list: OfferList) -> list[Offer]:

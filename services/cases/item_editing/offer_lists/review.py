@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Literal
 
-from chassis.domain.responses.offers import GrantGroup, ListReview, OtherName
+from chassis.domain.responses.offers import GrantGroup, ListReview, OtherName, Overlap
 from services.cases.core.offers import list_store, meaning, store, unread_store
-from services.cases.core.offers.check_store import EarlierGrants
+from services.cases.core.offers.check_store import EarlierGrants, OtherList
 from services.cases.core.offers.domain import OfferList
 from services.cases.core.transaction import Transaction
 from services.cases.filing.automatic.promise import is_instant
@@ -29,7 +29,7 @@ def get_offer_list_review(tx: Transaction, list_id: str, first_line: int = 0, un
         "obstacle": _find_obstacle(tx, offer_list),
         "referred_lines": findings.referred_lines,
         "earlier": _describe_earlier(tx, findings.earlier),
-        "overlaps": findings.overlaps,
+        "overlaps": _describe_overlaps(findings.overlaps),
         "ticked": [titles.get(group) for group in ticked],
         "names": check.names,
         "other_names": _describe_other_names(tx, offer_list, findings.other_name_lines, first_line),
@@ -65,6 +65,12 @@ def _describe_group(group: EarlierGrants, granted_from: OfferList | None) -> Gra
         "last_day": group.last_day,
         "lines": group.lines,
     }
+
+
+def _describe_overlaps(others: Sequence[OtherList] | None) -> list[Overlap] | None:
+    if others is None:
+        return None
+    return [Overlap(title=other.title, lines=other.lines) for other in others]
 
 
 def _describe_other_names(

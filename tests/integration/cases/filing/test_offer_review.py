@@ -231,6 +231,16 @@ def test_a_list_is_not_approved_unaware_of_its_correction(city):
     assert review(city, corrected)["overlaps"] == []
 
 
+def test_a_correction_is_noticed_although_another_list_has_its_title(city):
+    ann = Person(city)
+    city.offer(ann, title="高龄津贴")
+    wrong = city.upload(ann, title="高龄津贴")
+    seen = review(city, wrong)
+    city.upload(ann, title="高龄津贴")
+    with pytest.raises(ActionNotAllowed, match="changed"):
+        approve(city, wrong, seen=seen)
+
+
 def test_the_check_follows_its_button_and_a_cancelled_row(city):
     ann, bob = Person(city), Person(city)
     offer_list = city.upload(ann, bob)
