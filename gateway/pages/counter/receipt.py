@@ -14,7 +14,7 @@ from gateway.pages.cases import action_forms, status_text, workflow_steps
 from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents import missing_certificate_photo
-from gateway.pages.documents.attachments import document_names
+from gateway.pages.documents.attachments import count_handed_in, document_names
 from gateway.rpc.methods import cases
 from gateway.web.outcome_words import find_wording
 from gateway.web.page import ThisPage
@@ -83,8 +83,8 @@ def _was_accepted(file: CaseFile) -> bool:
 def _document_names(file: CaseFile, translate: Catalogue) -> list[str]:
     """Return the names of the documents that were handed in: those with a file, and those whose original the clerk has
     seen."""
-    found, names = file["documents"], document_names(file["item"], translate)
-    there = {each["code"] for each in found["asked"] if each["files"]}.union(found["seen"])
+    names = document_names(file["item"], translate)
+    there = _list_with_files(file).union(file["documents"]["seen"])
     there -= _list_lacking_photo(file)
     return [name for code, name in names.items() if code in there]
 
@@ -107,7 +107,10 @@ def _list_needed(file: CaseFile, translate: Catalogue) -> list[str]:
 def _list_lacking_photo(file: CaseFile) -> set[str]:
     """Seeing the certificate's photo is not enough. One that was just taken counts, although it is not scanned yet."""
     photo = missing_certificate_photo.printed_in(file["item"])
-    with_files = {each["code"] for each in file["documents"]["asked"] if each["files"]}
-    if photo and photo not in with_files:
+    if photo and photo not in _list_with_files(file):
         return {photo}
     return set()
+
+
+def _list_with_files(file: CaseFile) -> set[str]:
+    return {each["code"] for each in file["documents"]["asked"] if count_handed_in(each["files"])}

@@ -64,6 +64,15 @@ def test_the_receipt_of_an_accepted_case_names_the_photo_that_is_still_needed(do
     assert ("<li>Photo</li>" in page) == (documents is PRESENT), "a photo that was only seen is not handed in"
 
 
+@pytest.mark.parametrize("fault", [{"is_rejected": True}, {"status": "refused"}])
+def test_the_receipt_does_not_list_a_rejected_or_refused_photo_as_handed_in(fault: dict[str, Any]) -> None:
+    documents = documents_of({"code": "photo", "types": ["jpeg"], "files": [FILED | fault]})
+    _, gateway = serving(**{"cases.get_case_file": FILE | {"item": CARD, "case": ACCEPTED, "documents": documents}})
+    page = gateway.get("/hall/visit/cases/OH-1/receipt", headers=EN).text
+    assert "<strong>Photo</strong>" in page
+    assert "<li>Photo</li>" not in page
+
+
 def test_without_the_photo_the_page_asks_for_it_instead_of_approving() -> None:
     rpc, gateway = staff(file=OFFERED | {"documents": LACKING}, ask_for_photo=None)
     page = gateway.get(PAGE, headers=EN).text
