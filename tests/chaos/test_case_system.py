@@ -22,12 +22,14 @@ ALSO_KILLED = ("cases", "gateway")
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3_600)]
 
 
-def file_one(people: People) -> httpx2.Response:
+def file_one(people: People, serial: int) -> httpx2.Response:
     """File a case, and retry with the same key while an overloaded platform responds with 503."""
     key = str(uuid.uuid4())
+    # with one number for all, each approval would change the warnings that the official has confirmed for the others
+    form = people.example(ITEM) | {"birth_certificate_number": f"Z52{serial:07}"}
 
     def try_once() -> httpx2.Response | None:
-        response = people.file(item=ITEM, key=key)
+        response = people.file(item=ITEM, key=key, form=form)
         return None if response.status_code == httpx2.codes.SERVICE_UNAVAILABLE else response
 
     return wait_until("the filing is answered", try_once)
@@ -39,7 +41,7 @@ def test_each_of_a_thousand_cases_has_one_decision_one_note_and_one_file(
     people.example(ITEM)
     with working(platform, tmp_path) as system:
         with ThreadPoolExecutor(8) as pool:
-            filed = list(pool.map(lambda _: file_one(people), range(CASES)))
+            filed = list(pool.map(lambda serial: file_one(people, serial), range(CASES)))
         numbers = assign(people, filed)
         for kills in range(KILLS):
             enough = CASES * kills // KILLS

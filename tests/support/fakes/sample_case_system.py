@@ -114,9 +114,9 @@ def working(platform: Platform, folder: Path) -> Iterator[CaseSystem]:
         raise
     finally:
         system.kill()
-    # the platform is shared, and `onehall doctor` would report a subscription that nobody reads
-    with client_of(platform, CASE_SYSTEM) as client:
-        client.delete(f"/api/v1/subscriptions/{SUBSCRIPTION}").raise_for_status()
+        # the platform is shared, and `onehall doctor` would report a subscription that nobody reads
+        with client_of(platform, CASE_SYSTEM) as client:
+            client.delete(f"/api/v1/subscriptions/{SUBSCRIPTION}").raise_for_status()
 
 
 def assign(people: People, filed: Sequence[httpx2.Response]) -> list[str]:
