@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import json
 import socket
-import threading
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from socketserver import ThreadingMixIn
@@ -20,6 +19,7 @@ import orjson
 from prometheus_client import make_wsgi_app
 
 from chassis.observability import statusz
+from chassis.util.background_thread import BackgroundThread
 
 StartResponse = Callable[[str, list[tuple[str, str]]], Any]
 Application = Callable[[dict[str, Any], StartResponse], Iterable[bytes]]
@@ -40,7 +40,7 @@ class Server(ThreadingMixIn, WSGIServer):
     _is_stopping = False
 
     def start(self) -> None:
-        self._thread = threading.Thread(target=self._serve, name="http", daemon=True)
+        self._thread = BackgroundThread("http", self._serve)
         self._thread.start()
 
     def _serve(self) -> None:
@@ -51,7 +51,7 @@ class Server(ThreadingMixIn, WSGIServer):
         self._is_stopping = True
         with suppress(OSError):
             socket.create_connection(self.socket.getsockname()[:2], _SHUTDOWN_SECONDS).close()
-        self._thread.join(_SHUTDOWN_SECONDS)
+        self._thread.wait(_SHUTDOWN_SECONDS)
         self.server_close()
 
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import logging
 import secrets
-import threading
 from typing import Any
 
 import requests
@@ -24,6 +23,7 @@ from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapProp
 from requests.adapters import HTTPAdapter
 
 from chassis.observability.tracing_settings import TracingSettings
+from chassis.util.background_thread import BackgroundThread
 from onehall.contracts.certificates import add_own_authorities, client_context
 from onehall.contracts.release import VERSION
 
@@ -80,8 +80,7 @@ class SpanExport:
 
     def stop(self) -> None:
         # the SDK would wait half a minute for a collector that hangs
-        stopping = threading.Thread(target=self._provider.shutdown, name="last-spans", daemon=True)
+        stopping = BackgroundThread("last-spans", self._provider.shutdown)
         stopping.start()
-        stopping.join(STOP_SECONDS)
-        if stopping.is_alive():
+        if not stopping.wait(STOP_SECONDS):
             log.warning("the collector has not taken the last spans within %g s, so they are dropped", STOP_SECONDS)
