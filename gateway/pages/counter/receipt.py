@@ -113,4 +113,8 @@ def _list_lacking_photo(file: CaseFile) -> set[str]:
 
 
 def _list_with_files(file: CaseFile) -> set[str]:
-    return {each["code"] for each in file["documents"]["asked"] if count_handed_in(each["files"])}
+    codes = set()
+    for document in file["documents"]["asked"]:
+        if count_handed_in(document["files"]):
+            codes.add(document["code"])
+    return codes
