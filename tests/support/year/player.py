@@ -14,6 +14,7 @@ from chassis.domain.city_replica import COPY, CityCopy
 from chassis.messaging import event_history
 from chassis.runtime.event_handlers import CATCH_ALL_HANDLER, OnEvent, handle_batch
 from chassis.util import clock
+from onehall.contracts.action_warnings import DEEMED_ACCEPTED
 from onehall.contracts.actors import REPORT_SCOPE, SYSTEM, Actor
 from onehall.contracts.city import empty_directory
 from onehall.contracts.envelope import Envelope
@@ -221,6 +222,9 @@ class _PlayedCase:
             self.cases.act(self.number, action, self.citizen)
         elif action == "approve":
             self.cases.approve_anyway(self.number, self._officer())
+        elif action == "not_accept":
+            # some of these come so late that the application counts as accepted
+            self.cases.act(self.number, action, self._officer(), confirmed=[DEEMED_ACCEPTED])
         else:
             self.cases.act(self.number, action, self._officer())
 

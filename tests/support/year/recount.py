@@ -172,6 +172,9 @@ def _add_working_days(day: date, count: int) -> date:
     while count:
         day += _DAY
         count -= _CALENDAR.is_working_day(day)
+    # a limit of no days that begins on a day off
+    while not _CALENDAR.is_working_day(day):
+        day += _DAY
     return day
 
 
