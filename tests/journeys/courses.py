@@ -315,6 +315,9 @@ class Recheck(Correct):
     def respond(self, journey: Journey, agent: Agent) -> None:
         changes = {"telephone": "0571-81000002", "premises": OTHER_PREMISES}
         _send_correction(journey, agent, changes)
+        if not agent.person.can_sign_in:
+            # their only mobile number was that of the form, which now has a landline
+            agent.person.has_mobile = False
         _require_status(journey, "accepted")
         journey.pending = ""
 

@@ -75,7 +75,11 @@ def _find_reader(journey: Journey, agent: Agent) -> Reader:
     person = agent.person
     if person.can_sign_in:
         is_agent = bool(agent.grant) and not agent.company
-        return Reader(person, WEB.browser(journey, agent), journey.city.api(agent), is_agent=is_agent)
+        # agents and members are mailed only what demands action, and a merged account had no email address at first
+        has_progress_mails = not agent.grant and journey.combination.applicant.can_sign_in
+        browser = WEB.browser(journey, agent)
+        api = journey.city.api(agent)
+        return Reader(person, browser, api, is_agent=is_agent, has_progress_mails=has_progress_mails)
     if journey.combination.channel is COUNTER:
         return Reader(person, COUNTER.browser(journey, agent), base=COUNTER.base)
     # a visit to the counter would make the account that a partner has opened the person's own

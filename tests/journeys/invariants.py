@@ -325,7 +325,9 @@ def the_leaver_is_out(journey: Journey) -> None:
     if not journey.leaver:
         return
     page = journey.old_session.get(f"/joint/{journey.joint}" if journey.joint else f"/cases/{journey.number}")
-    journey.record("access.leaver-session", page.status != 200 or journey.item.name not in page.text, page)
+    # a former agent is led to their mandates, where the one that has ended names its service
+    is_refused = page.status != 200 or page.path == "/account/mandates"
+    journey.record("access.leaver-session", is_refused or journey.item.name not in page.text, page)
     events = {entry["event"] for entry in _inbox(journey, journey.leaver)}
     later = {"case.refused", "collection.announced"}
     if not journey.combination.is_approved_at_once:

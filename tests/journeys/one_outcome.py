@@ -21,7 +21,9 @@ from tests.journeys.told import open_progress
 
 _WORDS = {
     Outcome.OPEN: "已提交(?!并)|正在办理|正在核对|已开始办理|需要补充|前给您答复",
-    Outcome.APPROVED: "已批准|已经批准|批准了|准予|办成|办好|已有?答复|已出具回执|回执已出具|可以(来)?领取|换新证",
+    Outcome.APPROVED: (
+        "已批准|已经批准|批准了|准予|办成|办好|已有?答复|已出具回执|回执已出具|内容已经登记|可以(来)?领取|换新证"
+    ),
     Outcome.REFUSED: "没有批准|未获批准|不予批准",
     Outcome.WITHDRAWN: "已撤回",
     Outcome.REVOKED: "失效|撤销|不再有效",
@@ -43,6 +45,8 @@ class Reader:
     api: Api | None = None
     base: str = ""
     is_agent: bool = False
+    has_progress_mails: bool = True
+    """Whether mere progress, such as a transfer, has reached them by email as well as in their inbox."""
 
 
 @dataclass(frozen=True)
@@ -165,7 +169,9 @@ def _check_messages(city: City, truth: Truth, reader: Reader) -> Iterator[Findin
     yield _check_secret("text", texts, (*truth.names, *truth.private, "批准", "失效"))
     if reader.is_agent:
         yield _check_secret("agent", " ".join(mails + inbox), (*truth.private, "评价"))
-    if truth.is_transferred and mails:
+    if truth.is_transferred and inbox:
+        yield from check_words({"transfer-inbox": " ".join(inbox)}, says=_TRANSFERRED)
+    if truth.is_transferred and mails and reader.has_progress_mails:
         announcements = [mail for mail in mails if re.search(_TRANSFERRED, mail)]
         yield from check_words({"office-mail": " ".join(announcements[-1:])}, says=truth.office)
 
