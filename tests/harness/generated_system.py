@@ -67,7 +67,8 @@ outdated = CaseAction(action="finish_step", official=official)
 refused = expect_type(act_on_case.sync(number, client=system, body=outdated, if_match='"1"'), Problem)
 approval = CaseAction(action="accept_and_approve", official=official)
 warned = expect_type(act_on_case.sync(number, client=system, body=approval, if_match="*"), Problem)
-approval.confirmed = [error.warning for error in warned.errors]
+assert isinstance(warned.errors, list), warned
+approval.confirmed = [expect_type(error.warning, str) for error in warned.errors]
 closed = act("4", approval)
 
 print(
