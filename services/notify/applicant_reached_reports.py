@@ -1,5 +1,5 @@
-"""Reports to `cases` whether its requests, questions and decisions have reached the applicants. If not, an officer
-calls them, and a case does not lapse.
+"""Reports to `cases` whether its requests, questions, notices of a step and decisions have reached the applicants.
+If not, an officer calls them, and a case does not lapse.
 
 The result follows from the stored messages and deliveries, and `messages.reach` is what was reported last. So a
 report that fails is repeated, and a mail that bounces days later changes the result.
@@ -24,6 +24,9 @@ log = logging.getLogger(__name__)
 BATCH: Final = 100
 
 _QUESTION: Final = "question.asked"
+_STEP: Final = "reminder.step-due"
+_TOPICS: Final = {_QUESTION: "question", _STEP: "step"}
+"""All other watched events are decisions."""
 _NEEDS_CALL: Final = ("unreached", "offline")
 """`offline` is the result of a question whose recipients cannot sign in. No message has its text."""
 
@@ -72,12 +75,12 @@ _CHANGED = text(
 # the events of the index `messages_watched`
 _IS_WATCHED: Final = (
     "event IN ('question.asked', 'case.approved', 'case.refused', 'case.not-accepted', 'case.answered',"
-    " 'case.acknowledged')"
+    " 'case.acknowledged', 'reminder.step-due')"
 )
 
-# Only the latest question or decision of a case counts. There are many decisions, so one that has arrived is checked
-# again only after a bounce. A decision waits longer, so that a letter can be printed after a weekend. Old messages
-# without a saved result cause no calls
+# Only the latest question or decision of a case counts, and the latest notice of a step, which can be open beside a
+# question. There are many decisions, so one that has arrived is checked again only after a bounce. Steps and decisions
+# wait longer, so that a letter can be printed after a weekend. Old messages without a saved result cause no calls
 _CHANGED_CALLS = text(
     f"""
     WITH watched AS (
@@ -104,6 +107,7 @@ _CHANGED_CALLS = text(
       AND (own.reach IS NOT NULL OR own.on_behalf_of IS NOT NULL OR own.at > now() - interval '1 day')
       AND NOT EXISTS (
           SELECT FROM messages WHERE recipient = own.recipient AND number = own.number AND at > own.at AND {_IS_WATCHED}
+            AND (event = :step) = (own.event = :step)
       )
     ORDER BY own.at, own.id LIMIT :batch
     """  # noqa: S608 - no value is in it
@@ -141,8 +145,8 @@ def report_changes(database: Database, report: Callable[[Mapping[str, str]], Non
 
 
 def report_call_tasks(database: Database, directory: Directory) -> bool:
-    """Report the questions and decisions that need a call now, or no longer do. Return whether there may be more."""
-    values = {"question": _QUESTION, "extra": list(EXTRA_CHANNELS), "batch": BATCH}
+    """Report the messages that need a call now, or no longer do. Return whether there may be more."""
+    values = {"question": _QUESTION, "step": _STEP, "extra": list(EXTRA_CHANNELS), "batch": BATCH}
     with database.transaction() as session:
         changed = session.execute(_CHANGED_CALLS, values).all()
     if not changed:
@@ -153,7 +157,7 @@ def report_call_tasks(database: Database, directory: Directory) -> bool:
         for about, report in _group_reports(changed, results).items():
             directory.report_reached(report, about)
     except ApiUnavailable as error:
-        log.warning("whether %d questions and decisions need a call cannot be reported now: %s", len(changed), error)
+        log.warning("whether %d messages need a call cannot be reported now: %s", len(changed), error)
         return False
     with database.transaction() as session:
         session.execute(_SAVE, {"ids": list(results), "results": list(results.values())})
@@ -175,9 +179,10 @@ def _group_reports(changed: Sequence[Any], results: Mapping[str, str]) -> dict[s
     """`cases` assumes that a message arrives, so the usual result costs no request."""
     reports: dict[str, dict[str, str]] = {}
     for row in changed:
-        about = "question" if row.event == _QUESTION else "decision"
+        about = _TOPICS.get(row.event, "decision")
         if results[row.id] in _NEEDS_CALL:
             reports.setdefault(about, {})[row.number] = "unreached"
-        elif row.previous in _NEEDS_CALL:
+        elif row.previous in _NEEDS_CALL or (row.event == _STEP and results[row.id] == "reached"):
+            # the reminder of a step can arrive although its first notice did not
             reports.setdefault(about, {})[row.number] = "reached"
     return reports

@@ -79,7 +79,7 @@ class StepsView(TypedDict):
 
 class CallView(TypedDict):
     """What staff need to reach an applicant. `reach` is one of `workflow.undelivered_request_hold.HELD`. `about` is
-    `question` or `decision`, and absent for a request with a deadline."""
+    `question`, `step` or `decision`, and absent for a request with a deadline."""
 
     reach: str
     about: NotRequired[str]

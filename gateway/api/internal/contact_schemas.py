@@ -64,7 +64,7 @@ class ReachedReport(Body):
     reached: list[Code] = Field(max_length=100, description="the cases whose latest request has reached the applicant")
     unreached: list[Code] = Field(max_length=100, description="the cases whose latest request has reached nobody")
     pending: list[Code] = Field(max_length=100, description="the cases for which a message with it still waits")
-    about: Literal["request", "question", "decision"] = Field("request", description="what was to reach them")
+    about: Literal["request", "question", "step", "decision"] = Field("request", description="what was to reach them")
 
 
 class UnreachableMail(Body):

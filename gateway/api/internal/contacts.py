@@ -127,7 +127,7 @@ async def list_addresses_of_cases(services: Services, actor: ContactsActor, ques
 @router.post("/contacts/cases/reached", status_code=204, response_class=Response)
 async def report_reached(services: Services, actor: ContactsActor, report: ReachedReport) -> Response:
     """Report whether requests have reached the applicants, for 100 cases at most. A case does not lapse while its
-    request has not. Staff are asked to phone about a request, a question or a decision that has reached nobody."""
+    request has not. Staff are asked to phone about a request, question, step or decision that has reached nobody."""
     results = ((True, report.reached), (False, report.unreached), (None, report.pending))
     reached = {number: result for result, numbers in results for number in numbers}
     if report.about == "request":

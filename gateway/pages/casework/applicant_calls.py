@@ -19,7 +19,7 @@ from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 router = Router(prefix="/cases")
 
 FIELD: Final = "call_note"
-_NOTED: Final = {"question": "call.noted-question", "decision": "call.noted-decision"}
+_NOTED: Final = {"question": "call.noted-question", "step": "call.noted-step", "decision": "call.noted-decision"}
 
 
 @router.post("/{number:code}/call")

@@ -55,7 +55,8 @@ _OPEN: Final = f"status IN ({_listed(OPEN)})"
 NEEDS_CALL: Final = f"""(
     reach IN ('unreached', 'unnamed') AND answer_by IS NOT NULL AND {_OPEN}
     OR call_task = 'open' AND (
-        question = 'asked' AND {_OPEN} OR status = 'not_accepted' OR decision IS NOT NULL AND delivered_by IS NULL
+        question = 'asked' AND {_OPEN} OR {AWAITS_APPLICANT}
+        OR status = 'not_accepted' OR decision IS NOT NULL AND delivered_by IS NULL
     )
 )"""
 """The SQL condition for `undelivered_request_hold.is_held` or `call_tasks.find_open`. Its halves begin with the

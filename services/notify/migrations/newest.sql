@@ -291,7 +291,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0046');
+INSERT INTO alembic_version VALUES ('0047');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -434,7 +434,7 @@ CREATE INDEX messages_on_behalf ON messages USING btree (on_behalf_of) WHERE (on
 
 CREATE INDEX messages_unread ON messages USING btree (recipient) WHERE (read_at IS NULL);
 
-CREATE INDEX messages_watched ON messages USING btree (at) WHERE ((event = ANY (ARRAY['question.asked'::text, 'case.approved'::text, 'case.refused'::text, 'case.not-accepted'::text, 'case.answered'::text, 'case.acknowledged'::text])) AND (reach IS DISTINCT FROM 'reached'::text));
+CREATE INDEX messages_watched ON messages USING btree (at) WHERE ((event = ANY (ARRAY['question.asked'::text, 'case.approved'::text, 'case.refused'::text, 'case.not-accepted'::text, 'case.answered'::text, 'case.acknowledged'::text, 'reminder.step-due'::text])) AND (reach IS DISTINCT FROM 'reached'::text));
 
 CREATE INDEX schedule_next ON schedule USING btree (name, next_at);
 

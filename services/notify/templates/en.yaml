@@ -651,14 +651,14 @@ events:
   work.call-wanted:
     subject: "Please call the applicant: {{ item }} ({{ number }})"
     body: |
-      A request, question or decision in case {{ number }} ("{{ item }}") has not reached the applicant.
+      An important message about case {{ number }} ("{{ item }}") has not reached the applicant.
 
       The case shows what to tell them. Record the call or your failed attempts there. A time limit for missing documents does not run until then.
 
   work.call-wanted-department:
     subject: "Please call the applicant: {{ item }} ({{ number }})"
     body: |
-      A request, question or decision in case {{ number }} ("{{ item }}") of your department has not reached the applicant.
+      An important message about case {{ number }} ("{{ item }}") of your department has not reached the applicant.
 
       The case shows what to tell them. Record the call or your failed attempts there. A time limit for missing documents does not run until then.
 

@@ -365,6 +365,30 @@ def test_a_decision_needs_a_call_while_nothing_has_delivered_it(town):
     assert call_reports(town) == {by_letter: "decision unreached"}
 
 
+def test_a_step_of_the_applicant_needs_a_call_if_nothing_delivers_its_notice(town):
+    number = town.notify(town.settle_in("li", email="", phone="", letter=""), "reminder.step-due")
+    assert call_reports(town) == {number: "step unreached"}
+    assert call_reports(town) == {}
+
+
+def test_a_reminder_that_arrives_ends_the_call_about_a_step(town):
+    li = town.settle_in("li", email="", phone="", letter="")
+    number = town.notify(li, "reminder.step-due")
+    assert call_reports(town) == {number: "step unreached"}
+    town.notify(li, "reminder.step-due", number, phone="+8613800000123")
+    assert call_reports(town) == {number: "step reached"}
+
+
+def test_the_reminder_of_a_step_does_not_hide_an_unreached_question(town):
+    li = town.settle_in("li", email="", phone="", letter="")
+    number = town.notify(li, "question.asked")
+    town.notify(li, "reminder.step-due", number)
+    reports = []
+    town.register.report_reached = lambda results, about: reports.append((about, results.get(number)))
+    call_reports(town)
+    assert set(reports) >= {("question", "unreached"), ("step", "unreached")}
+
+
 # Stale notifications
 
 

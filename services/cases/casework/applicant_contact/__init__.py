@@ -1,1 +1,1 @@
-"""Contacting applicants: an officer is asked to call if a request, a question or a decision has reached nobody."""
+"""Contacting applicants: an officer is asked to call if a request, question, step or decision has reached nobody."""

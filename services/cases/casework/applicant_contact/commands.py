@@ -1,5 +1,5 @@
 """Holds the applicant's deadline while a request has not reached them, and starts it when it has
-(`undelivered_request_hold`). Opens and ends the `call_tasks` for questions and decisions."""
+(`undelivered_request_hold`). Opens and ends the `call_tasks` for questions, steps and decisions."""
 
 from __future__ import annotations
 
@@ -81,13 +81,13 @@ def list_reported(tx: Transaction, reached: Mapping[str, bool | None]) -> list[s
 
 
 def update_call_task(tx: Transaction, number: str, about: str, *, is_needed: bool) -> None:
-    """Ask staff to phone about the question or the decision, or take that back. A recorded call is not repeated."""
+    """Ask staff to phone about the question, step or decision, or take that back. A recorded call is not repeated."""
     case, _ = deadline_timers.lock_to_act(tx, number, None)
     task = call_tasks.OPEN if is_needed else None
     if call_tasks.find_topic(case) != about or case.call_task in (task, call_tasks.DONE):
         return
-    # a partner passes a decision on, but never gets the text of a question
-    if is_needed and about == call_tasks.DECISION and _has_partner(tx, case):
+    # a partner passes a step or a decision on, but never gets the text of a question
+    if is_needed and about != call_tasks.QUESTION and _has_partner(tx, case):
         return
     store.save_change(tx, Change(replace(case, call_task=task), (), tx.actor, before=case))
     if is_needed:
@@ -110,7 +110,7 @@ def record_call(
     tx: Transaction, number: str, outcome: str, heading: str, note: str | None = None, about: str | None = None
 ) -> None:
     """Record that staff have informed the applicant (`informed`), or have tried in vain (`attempted`). The applicant's
-    whole time for a request runs from today. `about` is given if the call was about a question or a decision instead.
+    whole time for a request runs from today. `about` is given if the call was about a topic of `call_tasks` instead.
 
     `heading` is the outcome in the officer's language. It is saved as an internal note, together with `note`, which
     must describe failed attempts. Raise `NotFound`, `NotPermitted`, `InvalidInput`, or `ActionNotAllowed` if no call is

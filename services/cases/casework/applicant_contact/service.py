@@ -25,7 +25,7 @@ class ApplicantContactEntrypoints(CasesBase):
 
     @rpc
     def report_call_tasks(self, about: str, reached: dict[str, bool | None]) -> None:
-        """Save for each case whether its `question` or `decision` (`about`) has reached the applicant."""
+        """Save for each case whether its `question`, `step` or `decision` (`about`) has reached the applicant."""
         with self.transaction() as tx:
             numbers = commands.list_reported(tx, reached)
         for number in numbers:

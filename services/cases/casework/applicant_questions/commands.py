@@ -10,14 +10,14 @@ from onehall.contracts.events import QuestionAnswered, QuestionAsked
 from onehall.contracts.files import ANSWER_PHOTO
 from services.cases.casework.applicant_questions.queries import EVENTS, photo_code, role_to_answer, role_to_ask
 from services.cases.core import store
-from services.cases.core.handling import assignable_officers, deadline_timers, idempotency
+from services.cases.core.handling import assignable_officers, deadline_timers, idempotency, staff_notifications
 from services.cases.core.locking_and_history import add_history_entry
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import require
 from services.cases.documents.attachments.domain import HANDED_IN
 from services.cases.rules import validation
-from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow import call_tasks, roles, states
 from services.cases.rules.workflow.case import Case
 
 MAX_QUESTIONS: Final = 10
@@ -73,6 +73,10 @@ def answer_question(
         raise _invalid("required", True)
     actor = replace(tx.actor, roles=()) if role == states.CITIZEN else tx.actor.as_staff(role)
     answered = replace(case, question=states.ANSWERED, call_task=None)
+    if case.call_task and case.awaits_applicant:
+        # whoever had to be phoned about the question has not got the notice of their step either
+        answered = replace(answered, call_task=call_tasks.OPEN)
+        staff_notifications.ask_to_call(tx, answered)
     case = add_history_entry(tx, answered, QuestionAnswered, actor, answer)
     for photo in photos:
         # a running check may replace the stored picture

@@ -32,7 +32,7 @@ class Case:
     belongs to, and `joint_item` the item of this joint case.
 
     `reach` says whether the request has reached the applicant (`undelivered_request_hold`). It is None if a message
-    has, and until something else is known. `call_task` is about the latest question or decision (`call_tasks`).
+    has, and until something else is known. `call_task` is about the latest question, step or decision (`call_tasks`).
     `held_until` is the last day on which the applicant's guardian cannot act, because the guardianship rests.
 
     `partner` is the organisation that has filed the case for the applicant, if one has. It gets the case's events,

@@ -41,10 +41,8 @@ def change_of(action: Action, context: ActionContext) -> Change:
         moved = replace(moved, advisers=None, question=None)
     if moved.question == states.ANSWERED and action.of_step and context.actor.subject != case.applicant:
         moved = replace(moved, question=None)
-    if call_tasks.find_topic(moved) != call_tasks.find_topic(case):
-        moved = replace(moved, call_task=None)
     clock = deadlines.followed(case, moved, context.procedure, context.calendar, context.at, context.deemed_on)
-    moved = replace(moved, **clock)
+    moved = call_tasks.drop_outdated(case, replace(moved, **clock))
     events = action.build_events(context, moved)
     details = details_of(action, events[0], context, moved) | _skips(context, moved)
     return Change(
@@ -62,6 +60,7 @@ def move_to_step(context: ActionContext, step: Step) -> Change:
     events = step_returns.build_events(StepChanged, context, moved)
     clock = deadlines.followed(case, moved, context.procedure, context.calendar, context.at)
     moved = replace(moved, sequence=case.sequence + len(events), **clock)
+    moved = call_tasks.drop_outdated(case, moved)
     return Change(moved, events, context.actor, step_fields(context, moved) | _skips(context, moved), case)
 
 

@@ -12,6 +12,8 @@ from cli.upgrade.deadlines import recount_from_history
 from onehall.contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
 from services.cases.casework import case_actions, one_step_decision
+from services.cases.casework.applicant_contact import commands as contact_commands
+from services.cases.casework.applicant_questions.commands import answer_question, ask_applicant
 from services.cases.casework.progress import standing as case_standing
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.handling import applicant_step_reminders
@@ -63,6 +65,14 @@ class Paying(Visited):
         listed = self.do(worklist.list_work, shown, None, 100, None, actor=self.approver)
         return [each["number"] for each in listed["items"]]
 
+    def report_unreached(self, about="step"):
+        self.do(contact_commands.update_call_task, self.number, about, is_needed=True, actor=SENDER)
+
+    def call_topic(self):
+        call = self.read_case(self.approver)["call"]
+        assert (self.number in self.work("to-call")) == bool(call)
+        return call and call["about"]
+
 
 @pytest.fixture
 def office(cases_database):
@@ -98,6 +108,34 @@ def test_a_confirmation_counts_once_and_ends_the_notices(office):
     office.run_notice()
     assert office.event_data("reminder.step-due%") == []
     office.act("approve")
+
+
+def test_an_officer_calls_once_if_no_notice_reaches_the_applicant(office):
+    assert office.call_topic() is None
+    office.report_unreached()
+    assert office.call_topic() == "step"
+    assert len(office.event_data("work.call-wanted%")) == 1
+    office.do(contact_commands.record_call, office.number, "informed", "Called.", None, "step", actor=office.approver)
+    office.report_unreached()
+    assert office.call_topic() is None
+
+
+def test_the_call_about_a_step_follows_that_about_a_question(office):
+    office.do(ask_applicant, office.number, "Which door?", actor=office.approver)
+    office.report_unreached("question")
+    office.report_unreached()
+    assert office.call_topic() == "question"
+    office.do(answer_question, office.number, "The left one.", actor=office.approver)
+    assert office.call_topic() == "step"
+
+
+def test_nobody_calls_about_a_step_that_is_done(office):
+    office.report_unreached()
+    office.act("finish_step", office.citizen)
+    office.report_unreached()
+    assert office.call_topic() is None
+    office.act("approve")
+    assert office.call_topic() is None
 
 
 def test_the_recount_for_earlier_releases_leaves_the_clock_stopped(office):
