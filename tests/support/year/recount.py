@@ -172,9 +172,6 @@ def _add_working_days(day: date, count: int) -> date:
     while count:
         day += _DAY
         count -= _CALENDAR.is_working_day(day)
-    # a limit of no days that begins on a day off
-    while not _CALENDAR.is_working_day(day):
-        day += _DAY
     return day
 
 
@@ -256,7 +253,8 @@ class _Course:
         service = self.case.service
         limits = {"promised": _ACCEPTANCE_DAYS, "statutory": _ACCEPTANCE_DAYS}
         if self.is_accepted:
-            limits = {"promised": service.promised_days, "statutory": service.statutory_days}
+            # staff always have one whole working day
+            limits = {"promised": max(service.promised_days, 1), "statutory": service.statutory_days}
         self.last_days = {name: _add_working_days(at.date(), days) for name, days in limits.items()}
         self.passed = set()
 
