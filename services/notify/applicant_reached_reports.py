@@ -176,7 +176,7 @@ def _list_offline(changed: Sequence[Any], directory: Directory) -> list[str]:
 
 
 def _group_reports(changed: Sequence[Any], results: Mapping[str, str]) -> dict[str, dict[str, str]]:
-    """`cases` assumes that a message arrives, so the usual result costs no request."""
+    """`cases` assumes that a message arrives, so that result costs no request, except for a step."""
     reports: dict[str, dict[str, str]] = {}
     for row in changed:
         about = _TOPICS.get(row.event, "decision")
