@@ -96,6 +96,7 @@ PINNED = (
     "offline-partner-imported-question-nothing",
     "outsider-kiosk-written-approve-conflict",
     "person-web-inperson-book-nothing",
+    "offline-partner-inperson-approve-nothing",
     "person-web-listed-approve-closed",
     "person-app-automatic-approve-republished",
     "handler-web-filled-correct-leaves",

@@ -86,8 +86,8 @@ def update_call_task(tx: Transaction, number: str, about: str, *, is_needed: boo
     task = call_tasks.OPEN if is_needed else None
     if call_tasks.find_topic(case) != about or case.call_task in (task, call_tasks.DONE):
         return
-    # a partner passes a step or a decision on, but never gets the text of a question
-    if is_needed and about != call_tasks.QUESTION and _has_partner(tx, case):
+    # a partner passes a decision on, but gets neither the text of a question nor the notice of a step
+    if is_needed and about == call_tasks.DECISION and _has_partner(tx, case):
         return
     store.save_change(tx, Change(replace(case, call_task=task), (), tx.actor, before=case))
     if is_needed:

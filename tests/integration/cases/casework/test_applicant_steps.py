@@ -8,6 +8,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
+from chassis.util import clock
 from cli.upgrade.deadlines import recount_from_history
 from onehall.contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
@@ -17,6 +18,8 @@ from services.cases.casework.applicant_questions.commands import answer_question
 from services.cases.casework.progress import standing as case_standing
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.handling import applicant_step_reminders
+from services.cases.core.partners import store as partners
+from services.cases.core.partners.domain import FilingAgreement
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.lists import worklist
@@ -42,6 +45,10 @@ def with_payment():
 CATALOGUE = with_payment()
 
 
+def partner(name):
+    return Actor(name, name, scopes=(FILE_SCOPE,), organisation=name)
+
+
 class Paying(Visited):
     """An office with a case that waits for a payment."""
 
@@ -64,6 +71,13 @@ class Paying(Visited):
     def work(self, shown=None):
         listed = self.do(worklist.list_work, shown, None, 100, None, actor=self.approver)
         return [each["number"] for each in listed["items"]]
+
+    def accept_case_of_partner(self, name):
+        application = Application(PERMIT, CATALOGUE.get(PERMIT).description["example"])
+        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, application)
+        filing = replace(filing, partner=name, partner_name=NAME)
+        self.number = self.do(submission.submit_case, filing, actor=partner(name))["number"]
+        self.act("accept")
 
     def report_unreached(self, about="step"):
         self.do(contact_commands.update_call_task, self.number, about, is_needed=True, actor=SENDER)
@@ -169,14 +183,19 @@ def test_an_agent_confirms_the_step_if_the_mandate_covers_the_case(office):
     assert office.case()["case"]["due"]["state"] == "running"
 
 
+def test_an_officer_calls_about_the_step_of_a_case_that_a_partner_has_filed(office):
+    """No subscription gets the notice of a step, so the partner cannot pass it on."""
+    now = clock.now()
+    with office.database.transaction() as session:
+        partners.add(session, FilingAgreement("insurer", "1", NAME, (PERMIT,), now + timedelta(days=1)), now)
+    office.accept_case_of_partner("insurer")
+    office.report_unreached()
+    assert office.call_topic() == "step"
+
+
 def test_only_the_partner_that_has_filed_the_case_confirms_the_step(office):
-    bank, other = (Actor(each, each, scopes=(FILE_SCOPE,), organisation=each) for each in ("bank", "other"))
-    application = Application(PERMIT, CATALOGUE.get(PERMIT).description["example"])
-    filing = replace(
-        application_checks.prepare_filing(CATALOGUE, office.citizen, application), partner="bank", partner_name=NAME
-    )
-    office.number = office.do(submission.submit_case, filing, actor=bank)["number"]
-    office.act("accept")
+    bank, other = partner("bank"), partner("other")
+    office.accept_case_of_partner("bank")
     with pytest.raises(NotFound):
         office.act("finish_step", other)
     office.act("finish_step", bank)
