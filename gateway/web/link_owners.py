@@ -83,16 +83,20 @@ def render_outside_mandate(page: Page, item: str) -> Response:
 
 
 async def _find_mandate(page: Page, kind: str, key: str) -> dict[str, Any] | None:
-    principals = {mandate["id"]: to_principal(mandate) for mandate in page.signed_in.mandates}
-    if page.acting:
-        principals.pop(page.acting.mandate, None)
-    if not principals:
+    """Return a mandate that covers the link. If the one in use does, another one would not open the page either."""
+    in_use = page.acting.mandate if page.acting else None
+    others = {mandate["id"]: mandate for mandate in page.signed_in.mandates if mandate["id"] != in_use}
+    if not others:
         return None
+    # `cases` returns the first one that covers it
+    principals = {}
+    for mandate in sorted(page.signed_in.mandates, key=lambda mandate: mandate["id"] != in_use):
+        principals[mandate["id"]] = to_principal(mandate)
     try:
         found = await page.call_as_oneself(cases.get_link_mandate, kind, key, principals)
     except ServiceError, InternalError:
         return None
-    return next((mandate for mandate in page.signed_in.mandates if mandate["id"] == found), None)
+    return others.get(found)
 
 
 def to_principal(mandate: dict[str, Any]) -> authorization.Principal:

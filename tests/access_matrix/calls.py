@@ -79,8 +79,8 @@ class Attempt:
     @property
     def hides_existence(self) -> bool:
         """Whether a refusal hides the existence of the object from a caller who may not know of it."""
-        if self.caller in ("stranger", "agent") and self.outcome.offers_mandate:
-            # They are one person, who knows of the cases that their mandates cover. The matrix accepts a second one.
+        if self.caller == "stranger" and self.outcome.offers_mandate:
+            # `agent` is the same person, so they know of what their mandate covers
             return True
         return self.for_unknown is None or self.caller in self.row.seen_by or self.outcome == self.for_unknown
 

@@ -54,8 +54,8 @@ def get_link_owner(tx: Transaction, kind: str, key: str, companies: Mapping[str,
 
 
 def get_link_mandate(tx: Transaction, kind: str, key: str, mandates: Mapping[str, Principal]) -> str | None:
-    """Return the id of a mandate that covers what a link names. `mandates` come from the actor's session, by id. This
-    gives no access."""
+    """Return the id of the first mandate that covers what a link names. `mandates` come from the actor's session, by
+    id. This gives no access."""
     accounts = [principal["account"] for principal in mandates.values()]
     for target in _load_targets(tx, kind, key, accounts):
         for mandate, principal in mandates.items():

@@ -112,6 +112,20 @@ def test_an_agents_link_opens_with_the_mandate_that_covers_it(link):
     assert gateway.post(press).headers["location"] == link
 
 
+def test_no_second_mandate_is_offered_if_the_one_in_use_covers_the_link():
+    token = make_token(sub="mother", client_id="web", act={"sub": "sub-1"})
+    mandate = {"access_token": token, "name": "周桂芳", "item": "residence-permit", "number": None}
+
+    def first_covering(kind, key, mandates):
+        return next(iter(mandates))
+
+    gateway = as_daughter(**{"identity.get_acting": mandate, "cases.get_link_mandate": first_covering})
+    gateway.post("/account/mandates/m-residence-permit/act")
+    page = gateway.get("/documents/1", headers=PAGE)
+    assert page.status_code == 404
+    assert "This belongs to" not in page.text
+
+
 @pytest.mark.parametrize(("item", "others"), [("birth", []), ("residence-permit", ["m-residence-permit/act"])])
 def test_a_service_outside_the_mandate_offers_to_apply_as_oneself(item, others):
     refusal = NotPermitted("submit_case", OUTSIDE_MANDATE, item)
