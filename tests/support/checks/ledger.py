@@ -199,12 +199,15 @@ class Ledger:
 
     def _require_messages(self, committed: dict[str, list[dict[str, Any]]]) -> None:
         """Check the messages to citizens. Each event for them must have one message in the inbox and at most one mail,
-        and no other event may have any."""
+        and no other event may have any. An agent gets a copy of both."""
         expected = {
             _message_of(event) for events in committed.values() for event in events if event["type"] in NOTIFIED_EVENTS
         }
         # the receipt of a joint case has the joint case's number
-        query = "SELECT event_id::text FROM messages WHERE number = ANY(%s) OR event_id = ANY(%s::uuid[])"
+        query = (
+            "SELECT event_id::text FROM messages"
+            " WHERE (number = ANY(%s) OR event_id = ANY(%s::uuid[])) AND coalesce(on_behalf_of, '') = ''"
+        )
         rows = self.query("notify", query, list(committed), list(expected))
         notified = Counter(event_id for (event_id,) in rows)
         invited = self._ids_of_ratings(committed)
@@ -218,10 +221,10 @@ class Ledger:
         ]
         assert not wrong, f"these events have another number of messages than they should: {wrong[:9]}"
         # in addition, there may be a delivery to browsers
-        query = "SELECT event_id::text FROM deliveries WHERE number = ANY(%s) AND channel = 'mail'"
-        mailed = Counter(event_id for (event_id,) in self.query("notify", query, list(committed)))
-        assert all(count == 1 for count in mailed.values()), "no event has two mails"
-        assert set(mailed) <= set(notified), "each mail belongs to a message in the inbox"
+        query = "SELECT event_id::text, recipient FROM deliveries WHERE number = ANY(%s) AND channel = 'mail'"
+        mailed = Counter(self.query("notify", query, list(committed)))
+        assert all(count == 1 for count in mailed.values()), "nobody gets two mails about one event"
+        assert {event_id for event_id, _ in mailed} <= set(notified), "each mail belongs to a message in the inbox"
 
     def _ids_of_ratings(self, cases: Collection[str]) -> set[str]:
         rows = self.query("rating", "SELECT event_id::text FROM outbox WHERE subject = ANY(%s)", list(cases))
