@@ -58,7 +58,7 @@ def measure(platform: Platform) -> Iterator[Result]:
 
 
 def _begin(client: httpx2.Client) -> str:
-    begun = client.post("/department/items/new", data={"name": "三十问", "region": "511602"})
+    begun = client.post("/department/items/new", data={"name": "三十问", "region": "511602", "audience": "individual"})
     home = begun.headers["location"].removesuffix("/service")
     source = client.get(f"{home}/source.yaml").text + yaml.safe_dump(_SERVICE, sort_keys=False)
     client.post(f"{home}/file", data={"revision": "1"}, files={"file": ("source.yaml", source.encode())})
