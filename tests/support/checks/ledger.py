@@ -199,17 +199,16 @@ class Ledger:
 
     def _require_messages(self, committed: dict[str, list[dict[str, Any]]]) -> None:
         """Check the messages to citizens. Each event for them must have one message in the inbox and at most one mail,
-        and no other event may have any. An agent gets a copy of both."""
+        and no other event may have any. Only somebody with the applicant's mandate may get a copy of both."""
         expected = {
             _message_of(event) for events in committed.values() for event in events if event["type"] in NOTIFIED_EVENTS
         }
         # the receipt of a joint case has the joint case's number
         query = (
-            "SELECT event_id::text FROM messages"
-            " WHERE (number = ANY(%s) OR event_id = ANY(%s::uuid[])) AND coalesce(on_behalf_of, '') = ''"
+            "SELECT event_id::text, on_behalf_of, recipient FROM messages"
+            " WHERE number = ANY(%s) OR event_id = ANY(%s::uuid[])"
         )
-        rows = self.query("notify", query, list(committed), list(expected))
-        notified = Counter(event_id for (event_id,) in rows)
+        notified = self._count_without_copies(self.query("notify", query, list(committed), list(expected)), expected)
         invited = self._ids_of_ratings(committed)
         types = {event["id"]: event["type"] for events in committed.values() for event in events}
         # a release's stored cases become overdue as the calendar moves on, and that message is for supervisors
@@ -221,10 +220,23 @@ class Ledger:
         ]
         assert not wrong, f"these events have another number of messages than they should: {wrong[:9]}"
         # in addition, there may be a delivery to browsers
-        query = "SELECT event_id::text, recipient FROM deliveries WHERE number = ANY(%s) AND channel = 'mail'"
-        mailed = Counter(self.query("notify", query, list(committed)))
-        assert all(count == 1 for count in mailed.values()), "nobody gets two mails about one event"
-        assert {event_id for event_id, _ in mailed} <= set(notified), "each mail belongs to a message in the inbox"
+        query = (
+            "SELECT event_id::text, on_behalf_of, recipient FROM deliveries WHERE number = ANY(%s) AND channel = 'mail'"
+        )
+        mailed = self._count_without_copies(self.query("notify", query, list(committed)), expected)
+        assert all(count == 1 for count in mailed.values()), "no event has two mails"
+        assert set(mailed) <= set(notified), "each mail belongs to a message in the inbox"
+
+    def _count_without_copies(self, rows: Iterable[tuple[Any, ...]], expected: Collection[str]) -> Counter[str]:
+        """Count messages or mails by event. An agent's copy of an expected one is left out, and must be single."""
+        mandates = set(self.query("identity", "SELECT principal, agent FROM mandates WHERE accepted_at IS NOT NULL"))
+        counts: Counter[str] = Counter()
+        for (event_id, principal, recipient), count in Counter(rows).items():
+            if event_id in expected and (principal, recipient) in mandates:
+                assert count == 1, "no agent gets two copies"
+            else:
+                counts[event_id] += count
+        return counts
 
     def _ids_of_ratings(self, cases: Collection[str]) -> set[str]:
         rows = self.query("rating", "SELECT event_id::text FROM outbox WHERE subject = ANY(%s)", list(cases))
