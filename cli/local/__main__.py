@@ -164,6 +164,8 @@ def status(platform: Platform, as_json: bool) -> None:
         click.echo(note, err=True)
     if wants_table(as_json):
         print_line(f"\n{describe_details(platform)}")
+    elif not as_json:
+        click.echo(translate("`onehall env` prints the URL and the settings, and `onehall logs` the logs."), err=True)
     sys.exit(0 if healthy else 1)
 
 

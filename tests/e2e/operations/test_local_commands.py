@@ -44,3 +44,11 @@ def test_a_running_platform_names_the_settings_that_it_does_not_take(platform: P
     assert "ONEHALL_PORT" not in reported
     assert "`make down up`" in done.stderr
     assert "not to be printed" not in done.stdout + done.stderr
+
+
+def test_a_piped_status_is_json_and_names_the_command_for_the_settings(platform: Platform) -> None:
+    command = [sys.executable, "-m", "cli.local", "status", "--state", str(platform.state.folder)]
+    english = os.environ | {"LC_ALL": "C.UTF-8"}
+    done = subprocess.run(command, env=english, capture_output=True, text=True, timeout=SLOW, check=False)
+    assert "is_healthy" in json.loads(done.stdout.splitlines()[0])
+    assert "`onehall env`" in done.stderr
