@@ -26,6 +26,7 @@ class CurrentStep:
     is_visit: bool = False
     then_awaited: str = ""
     """The name of the next step, if that is the applicant's."""
+    instructions: str = ""
 
 
 class ListedStep(NamedTuple):
@@ -44,7 +45,9 @@ def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
     then_awaited = _name_of(file.get("steps", {}).get("then_awaited"), file, translate)
     if not name or file["case"]["status"] not in OPEN:
         return None
-    return CurrentStep(name, is_awaited, files_name, is_visit(file, _current(file)), then_awaited)
+    return CurrentStep(
+        name, is_awaited, files_name, is_visit(file, _current(file)), then_awaited, instructions_of(file)
+    )
 
 
 def is_visit(file: CaseFile, code: str | None) -> bool:

@@ -342,6 +342,14 @@ def test_a_call_about_a_decision_is_recorded_as_such():
     ]
 
 
+def test_the_card_for_a_call_about_a_step_says_what_to_tell():
+    _, gateway = staff(file=in_step("pay") | {"call": UNREACHED | {"about": "step"}})
+    page = gateway.get(PAGE, headers=ENGLISH).text
+    card = page.partition('id="call"')[2].partition("</form>")[0]
+    assert "Waiting for the applicant: Pay" in card
+    assert "Pay at window 3." in card
+
+
 def test_the_officer_is_asked_to_call_and_records_it() -> None:
     waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
     rpc, gateway = staff(file={"call": UNREACHED, "case": waiting}, record_call=None)
