@@ -57,9 +57,12 @@ async def list_principals(page: Page | None) -> list[Principal]:
         return []
     if section == "certificates":
         key = key.partition("-")[0]
-    if page.visitor.memberships and (found := await _list_owners(page, _KINDS[section], key)):
+    if (page.visitor.memberships or page.acting) and (found := await _list_owners(page, _KINDS[section], key)):
         return found
     if section != "messages" and (mandate := await _find_mandate(page, _KINDS[section], key)):
+        if page.acting and mandate["id"] == page.acting.mandate:
+            # another mandate would not open the page either
+            return []
         return [_person(page, mandate)]
     if section in ("cases", "joint", "bookings") and not page.channel.base:
         return await _list_people(page, key)
@@ -71,22 +74,21 @@ def render_outside_mandate(page: Page, item: str) -> Response:
     start = f"{page.channel.base}/items/{quote(item)}/apply"
     if page.request.method == "GET":
         start = page.path_and_query
-    stop = "mandates/stop" if page.acts_for_person else "companies/stop"
     mandate = page.signed_in.find_mandate(page.actor.subject, item)
     return page.render(
         "shared/errors/outside_mandate.html",
         status=403,
-        as_oneself=_url(page, stop, start),
-        ask=_url(page, stop, f"/account/mandates/ask?item={quote(item)}"),
+        as_oneself=_stop_url(page, start),
+        ask=_stop_url(page, f"/account/mandates/ask?item={quote(item)}"),
         covering=mandate and _url(page, f"mandates/{mandate['id']}/act", start),
     )
 
 
 async def _find_mandate(page: Page, kind: str, key: str) -> dict[str, Any] | None:
-    """Return a mandate that covers the link. If the one in use does, another one would not open the page either."""
+    """Return a mandate that covers the link, and preferably the one in use."""
     in_use = page.acting.mandate if page.acting else None
-    others = {mandate["id"]: mandate for mandate in page.signed_in.mandates if mandate["id"] != in_use}
-    if not others:
+    mandates = {mandate["id"]: mandate for mandate in page.signed_in.mandates}
+    if not mandates.keys() - {in_use}:
         return None
     # `cases` returns the first one that covers it
     principals = {}
@@ -96,7 +98,7 @@ async def _find_mandate(page: Page, kind: str, key: str) -> dict[str, Any] | Non
         found = await page.call_as_oneself(cases.get_link_mandate, kind, key, principals)
     except ServiceError, InternalError:
         return None
-    return others.get(found)
+    return mandates.get(found)
 
 
 def to_principal(mandate: dict[str, Any]) -> authorization.Principal:
@@ -124,7 +126,7 @@ async def _list_owners(page: Page, kind: str, key: str) -> list[Principal]:
         # this runs in an error handler, which must not fail: without the answer, the visitor has to choose
         return [_company(page, member, is_owner=False) for member in others]
     if page.acting and owner == visitor.actor.subject:
-        return [Principal(visitor.name, _url(page, "companies/stop"), is_owner=True)]
+        return [Principal(visitor.name, _stop_url(page), is_owner=True)]
     return [_company(page, member, is_owner=True) for member in others if member["company"] == owner]
 
 
@@ -144,6 +146,10 @@ async def _list_people(page: Page, number: str) -> list[Principal]:
 
 def _company(page: Page, membership: dict[str, Any], *, is_owner: bool) -> Principal:
     return Principal(membership["name"], _url(page, f"companies/{membership['id']}/act"), is_owner)
+
+
+def _stop_url(page: Page, next_url: str = "") -> str:
+    return _url(page, "mandates/stop" if page.acts_for_person else "companies/stop", next_url)
 
 
 def _url(page: Page, action: str, next_url: str = "") -> str:

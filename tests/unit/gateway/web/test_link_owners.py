@@ -112,18 +112,30 @@ def test_an_agents_link_opens_with_the_mandate_that_covers_it(link):
     assert gateway.post(press).headers["location"] == link
 
 
-def test_no_second_mandate_is_offered_if_the_one_in_use_covers_the_link():
+def acting_for_mother(**more):
     token = make_token(sub="mother", client_id="web", act={"sub": "sub-1"})
     mandate = {"access_token": token, "name": "周桂芳", "item": "residence-permit", "number": None}
+    received = [listed | {"status": "live"} for listed in MANDATES]
+    gateway = as_daughter(**{"identity.get_acting": mandate, "identity.list_mandates": {"received": received}} | more)
+    gateway.post("/account/mandates/m-residence-permit/act")
+    return gateway
 
+
+@pytest.mark.parametrize("link", ["/documents/1", "/cases/1"])
+def test_no_second_mandate_is_offered_if_the_one_in_use_covers_the_link(link):
     def first_covering(kind, key, mandates):
         return next(iter(mandates))
 
-    gateway = as_daughter(**{"identity.get_acting": mandate, "cases.get_link_mandate": first_covering})
-    gateway.post("/account/mandates/m-residence-permit/act")
-    page = gateway.get("/documents/1", headers=PAGE)
+    page = acting_for_mother(**{"cases.get_link_mandate": first_covering}).get(link, headers=PAGE)
     assert page.status_code == 404
-    assert "This belongs to" not in page.text
+    assert presses(page) == []
+
+
+def test_an_agents_own_link_leads_back_to_themselves():
+    gateway = acting_for_mother(**{"cases.get_link_owner": "sub-1", "cases.get_link_mandate": None})
+    (press,) = presses(gateway.get("/cases/1", headers=PAGE))
+    assert press == "/account/mandates/stop?next=%2Fcases%2F1"
+    assert gateway.post(press).headers["location"] == "/cases/1"
 
 
 @pytest.mark.parametrize(("item", "others"), [("birth", []), ("residence-permit", ["m-residence-permit/act"])])
