@@ -40,6 +40,7 @@ OTHERS: Final = frozenset(
             "read_document",
             "print_case_form",
             "get_result",
+            "get_result_draft",
             "download_result",
             "download_sealed_result",
         ),

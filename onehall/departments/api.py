@@ -1381,6 +1381,145 @@ class StatedField(TypedDict):
     """only the applicant has stated it, and nobody has checked it"""
 
 
+class AnnexColumn(TypedDict):
+    name: str
+    title: LanguageText
+
+
+class AnnexTable(TypedDict):
+    name: str
+    title: LanguageText
+    columns: list[AnnexColumn]
+    rows: list[list[StatedField]]
+    """the cells of each row, without the empty ones"""
+    is_statement: NotRequired[bool]
+    """only the applicant has stated its rows"""
+
+
+class EditableValue(TypedDict):
+    name: str
+    question: dict[str, Any]
+    """its JSON Schema"""
+    value: Any
+    is_required: bool
+
+
+class AskedEntries(TypedDict):
+    """Which members of `result` an approval takes. `no`: it is refused. `folded` and `open`: it is optional, and
+    seldom or often needed. `required`: send it, or `no_sum` or `concerns_nobody` instead. `named`: it must
+    have a person."""
+
+    granted_line: Literal["no", "folded", "open", "required", "named"]
+    payment: Literal["no", "folded", "open", "required", "named"]
+    concerned: Literal["no", "folded", "open", "required", "named"]
+    valid_until: Literal["no", "folded", "open", "required", "named"]
+
+
+class DraftPayment(TypedDict):
+    amount: str
+    period: str
+    first_month: str | None
+    last_month: str | None
+
+
+class DraftPerson(TypedDict):
+    name: str
+    id_number: str | None
+
+
+class ProposedEntries(TypedDict):
+    """What the result states for each member that the approval's `result` leaves out."""
+
+    granted_line: str | None
+    payment: DraftPayment | None
+    concerned: DraftPerson | None
+    valid_until: str | None
+
+
+class DraftAccount(TypedDict):
+    entered_by: str | None
+    """the way in which it was entered, such as `self`; null if that is unknown"""
+    is_half_replaced: bool
+    """of bank and number, only one is still that of an earlier case"""
+
+
+class DraftBalance(TypedDict):
+    """The balance in the applicant's record, in yuan."""
+
+    title: dict[str, str]
+    amount: str
+    as_of: str
+    """when the register has stated it. It may have changed since"""
+
+
+class DraftSubject(TypedDict):
+    """The line that says what a result is about, such as a site, a product or a flat."""
+
+    pointer: str
+    """the member of the approval that takes the line: `/granted/licence_particulars` or `/result/granted_line`"""
+    words: str | None
+    """what the applicant has written. Offer it to the officer, and never send it unread"""
+
+
+class ResultDraft(TypedDict):
+    """The document that an approval would issue now, without what the office has yet to enter."""
+
+    digest: str
+    """send it with the approval, which is refused if the draft has changed"""
+    form: str
+    name: dict[str, str]
+    item_name: dict[str, str]
+    department_name: dict[str, str]
+    situation: dict[str, str]
+    """the name of the chosen situation; empty if there is none"""
+    person: str | None
+    """the person who holds it, although the form names a company"""
+    company_name: str | None
+    """the holding company's registered name, which no correction of the case changes"""
+    fields: list[StatedField]
+    """its rows. The names of its `particulars` begin with a colon"""
+    annex: list[AnnexTable]
+    numbered: list[dict[str, str]]
+    """the titles of the numbers that the approval gives"""
+    has_validity: bool
+    valid_from: str | None
+    valid_until: str | None
+    default_until: str | None
+    """the last day if the approval clears the proposed one"""
+    granted_until: str | None
+    """the granted field that is the last day"""
+    granted_rows: dict[str, str]
+    """for each granted field whose value a successor keeps, the name of its row in `fields`"""
+    before: list[StatedField]
+    """the rows of the licence that it replaces"""
+    editable: list[EditableValue]
+    unstated: list[StatedField]
+    """the answers of a change or renewal that it does not state"""
+    notes: list[str]
+    """warnings to show with the draft. Once the officer has seen them, send their codes in `confirmed`"""
+    describes_change: bool
+    """the applicant has written what changes, so the result must state a change or have a file"""
+    needs_check: bool
+    """whether the approval must send `checked`"""
+    asks: AskedEntries
+    proposed: ProposedEntries
+    has_unnamed_grants: bool
+    """earlier grants do not say whom they concern, so the duplicate check cannot find a person in them"""
+    lacks_account: bool
+    """the service may pay, and the case names no account"""
+    account: DraftAccount | None
+    public_holder: list[str]
+    """what a verification will show of the holder"""
+    public_titles: list[dict[str, str]]
+    """the titles of the values that it will show whole"""
+    photo: NotRequired[str | None]
+    """the id of the file that is printed on the certificate"""
+    balance: NotRequired[DraftBalance | None]
+    """the balance in the applicant's record, with which the officer compares the payment"""
+    subject: NotRequired[DraftSubject | None]
+    """present if the officer must state what the result is about, or confirm the warning `no-subject`"""
+
+
 class Checked(TypedDict):
     passed: list[str]
     """the checks that it has passed"""
@@ -1402,21 +1541,6 @@ class Remedy(TypedDict):
     """the document also says what to do if the reviewer stays silent"""
     withholding: NotRequired[str | None]
     """in a request for government information, what the officer has withheld and why, or `unknown`"""
-
-
-class AnnexColumn(TypedDict):
-    name: str
-    title: LanguageText
-
-
-class AnnexTable(TypedDict):
-    name: str
-    title: LanguageText
-    columns: list[AnnexColumn]
-    rows: list[list[StatedField]]
-    """the cells of each row, without the empty ones"""
-    is_statement: NotRequired[bool]
-    """only the applicant has stated its rows"""
 
 
 class ResultSeal(TypedDict):
@@ -2233,6 +2357,13 @@ class Api(Caller):
         The response is 404 for a case without a decision, and 409 for a result that was revoked or superseded, or
         whose photo is damaged."""
         return self.download(f"/cases/{_part(number)}/result", query={"lang": lang, "purpose": purpose})
+
+    def get_result_draft(self, number: str, *, purpose: str | None = None) -> ResultDraft:
+        """Read the document that an approval would issue now. Send its `digest` and your edits as the approval's
+        `result`.
+
+        The response is 409 unless you can approve the case now."""
+        return self.request("GET", f"/cases/{_part(number)}/result/draft", query={"purpose": purpose})
 
     def download_sealed_result(self, number: str, *, purpose: str | None = None) -> bytes:
         """Download the certificate or decision with the electronic seal of its issuer. It is in Chinese, and its

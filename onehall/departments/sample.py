@@ -34,7 +34,7 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseEvent
 from onehall.departments import Api, BusError, ClientCredentials, Problem, Subscriber, TryLater
 from onehall.departments.api import Case, CaseAction, CaseNoteWriting, Official
-from onehall.departments.options import require_credentials, signing_in
+from onehall.departments.options import at_the_api, require_credentials, signing_in
 
 TABLES = """
 CREATE TABLE IF NOT EXISTS cases (number PRIMARY KEY, item, status, version, refusal);
@@ -285,6 +285,19 @@ def list_desk() -> None:
     for case in cases:
         photo = case["state"] and f"photo {case['state']}"
         click.echo("  ".join(filter(None, (case["number"], case["item"], case["status"], photo, case["refusal"]))))
+
+
+@main.command("draft")
+@click.argument("number")
+@at_the_api
+def show_draft(number: str, issuer: str | None, client_id: str | None, client_secret_file: Path | None) -> None:
+    """Print what an approval would issue, and what the official has to enter. Send its `digest` in `result`."""
+    api = Api(require_credentials(issuer, client_id, client_secret_file))
+    try:
+        draft = api.get_result_draft(number)
+    except BusError as error:
+        sys.exit(str(error))
+    click.echo(json.dumps(draft, ensure_ascii=False, indent=2))
 
 
 def read_details(text: str) -> dict[str, Any]:

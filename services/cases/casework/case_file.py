@@ -368,7 +368,12 @@ def file_of(
 
 
 def get_result_draft(tx: Transaction, number: str, purpose: str | None = None) -> ResultDraft:
-    """Raise `ActionNotAllowed` unless the reader can approve the case now. The access is logged."""
+    """Raise `ActionNotAllowed` unless the reader can approve the case now. The access is logged.
+
+    A department's own system names no official when it reads, and gets the draft that any of them would approve.
+    """
+    if tx.actor.is_case_system and _require_visible(tx, number).case.assignee == tx.actor.client:
+        tx = tx.acting_as(roles.as_official(tx.actor, tx.actor.subject))
     file = get_case_file(tx, number, purpose)
     if "result_draft" not in file:
         raise ActionNotAllowed("approve", file["case"]["status"], file["actions"])

@@ -19,7 +19,7 @@ from onehall.departments.sample import SUBSCRIPTION
 from services.identity.demo import CASE_SYSTEM
 from tests.support.factories.demo_users import People, client_of
 from tests.support.factories.sample_files import PDF
-from tests.support.servers.processes import kill, wait_until
+from tests.support.servers.processes import SLOW, kill, wait_until
 
 ITEM = "birth-registration"
 """A department may hand in one of its documents."""
@@ -82,6 +82,11 @@ class CaseSystem:
         with self._log.open("ab") as log:
             command = [sys.executable, "-c", _PROGRAM]
             self._process = subprocess.Popen(command, env=os.environ | self._environment, stderr=log)
+
+    def command(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+        command = [sys.executable, "-m", "onehall.departments.sample", *arguments]
+        environment = os.environ | self._environment
+        return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=SLOW, check=False)
 
     def kill(self) -> None:
         assert self._process is not None

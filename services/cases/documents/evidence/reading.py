@@ -17,7 +17,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence.domain import Content, Evidence
 from services.cases.documents.records import access
 from services.cases.documents.records.registers import load_sources
-from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
 
 
@@ -40,7 +40,7 @@ def can_read_as_department(actor: Actor, case: Case) -> bool:
         return roles.is_competent(actor, case)
     if not regions.is_competent(actor, case.department, case.region, case.item):
         return False
-    has_case = actor.is_case_system and case.system == actor.subject and states.PROGRAM in roles.roles_of(actor, case)
+    has_case = actor.is_case_system and case.system == actor.subject and bool(roles.roles_of(actor, case))
     return has_case or actor.has_scope(ARCHIVE_SCOPE)
 
 

@@ -4,7 +4,6 @@ here."""
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from typing import Final
 
 from onehall.contracts import typed
@@ -13,7 +12,7 @@ from onehall.contracts.id_numbers import as_typed
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.rules import validation
-from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow import roles
 
 OFFICIAL: Final = "/official"
 
@@ -35,9 +34,8 @@ def in_name_of(tx: Transaction, official: object, pointer: str = OFFICIAL) -> Tr
         raise NotPermitted("act_for_official")
     number, name = _read(official, pointer)
     assignable_officers.remember_system(tx)
-    system = tx.actor.client
-    subject = roles.official_of(system, number, name)
-    official_tx = tx.acting_as(replace(tx.actor, subject=subject, program=system, roles=(states.OFFICER,)))
+    subject = roles.official_of(tx.actor.client, number, name)
+    official_tx = tx.acting_as(roles.as_official(tx.actor, subject))
     assignable_officers.save_official(official_tx, name)
     return official_tx
 

@@ -53,6 +53,11 @@ def official_of(system: str, staff_number: str, name: str) -> str:
     return f"{system}/{staff_number}/{hashlib.sha256(name.encode()).hexdigest()[:12]}"
 
 
+def as_official(system: Actor, subject: str) -> Actor:
+    """Return a department's own system with the rights of an officer in the cases that it has."""
+    return replace(system, subject=subject, program=system.client, roles=(OFFICER,))
+
+
 def post_of(official: str) -> str:
     """Return `system/staff number` for the subject of an official. It is the same for all names of this number."""
     return "/".join(official.split("/")[:2])
@@ -171,11 +176,18 @@ def roles_of(actor: Actor, case: Case) -> tuple[str, ...]:
     if related is not Relation.NONE:
         return ()
     in_department = is_of_department(actor, case)
-    if is_api_client(actor):
+    if is_api_client(actor) and actor.program is None:
         return (PROGRAM,) if in_department and actor.has_scope("cases") else ()
     held = {CLERK: can_serve(actor, case), OFFICER: in_department}
     case_roles = tuple(filter(held.get, actor.roles_here))
     return case_roles or ((ADVISER,) if is_adviser(actor, case) else ())
+
+
+def may_open(actor: Actor, case: Case) -> bool:
+    """An official reads through their system, which may also read the department's cases that it does not have."""
+    if actor.program is not None:
+        actor = replace(actor, subject=actor.program, program=None, roles=())
+    return bool(roles_of(actor, case))
 
 
 def is_clerk_of_hall(actor: Actor) -> bool:

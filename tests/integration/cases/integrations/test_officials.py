@@ -12,6 +12,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
+from chassis.domain.confirmed_warnings import list_unconfirmed
 from chassis.domain.places import Office as RegionalOffice
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.envelope import Envelope
@@ -33,6 +34,7 @@ from services.cases.integrations.case_system_officials import commands as offici
 from services.cases.lists import worklist
 from services.cases.rules.workflow import roles
 from tests.support.cases.driver import CLERK, NOW, Driver
+from tests.support.cases.result_drafts import SUPERVISOR, Office, service
 from tests.support.cases.staff_actions import act_as_staff, send_as_staff
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
@@ -174,6 +176,54 @@ def test_it_approves_in_one_call_through_all_steps(office):
     number = office.give()
     closed = office.act(number, "accept_and_approve")
     assert (closed["decision"], closed["assigned"]) == ("approved", "me")
+
+
+PAYING_SYSTEM = Actor("payer", "payer", department=SUPERVISOR.department, scopes=(WORK_SCOPE,), client_name="业务系统")
+PAID = {"payment": {"amount": "600", "period": "once"}, "concerns_nobody": True}
+
+
+@pytest.fixture
+def paying(cases_database):
+    office = Office(cases_database, [service("subsidy", result={"effect": "pays"})])
+    office.do(assignable_officers.remember, actor=PAYING_SYSTEM)
+    return office
+
+
+def pay_by_system(office):
+    """File a case, and let the system read its draft and approve it."""
+    number = office.apply("subsidy")
+    office.act(number, "assign", details={"to": PAYING_SYSTEM.subject})
+    draft = office.draft(number, PAYING_SYSTEM)
+    details = {"result": {"digest": draft["digest"], **PAID}}
+    approve = partial(officials.act_for_official, official=OUYANG, details=details, versions="*")
+    return office.do(approve, number, "accept_and_approve", actor=PAYING_SYSTEM)
+
+
+def test_it_reads_the_draft_that_its_approval_of_a_payment_needs(paying):
+    assert pay_by_system(paying)["decision"] == "approved"
+
+
+def test_it_is_warned_of_a_payment_that_an_officer_has_approved(paying):
+    first = paying.apply("subsidy")
+    assert paying.approve(first, **PAID) == {}
+    with pytest.raises(InvalidInput) as warned:
+        pay_by_system(paying)
+    assert list_unconfirmed(warned.value) == [f"granted-before:{first}"]
+
+
+def test_reading_a_draft_is_logged_in_the_name_of_the_system(office):
+    number = office.give()
+    office.call("get_result_draft", number, actor=office.system)
+    [viewed] = office.events(number, "data.viewed")
+    assert (viewed.data.viewer, viewed.data.role) == (office.system.client, "program")
+
+
+def test_a_system_reads_no_draft_of_a_case_that_it_does_not_have(office):
+    number = office.file()
+    with pytest.raises(ActionNotAllowed):
+        office.call("get_result_draft", number, actor=office.system)
+    with pytest.raises(NotFound):
+        office.call("get_result_draft", number, actor=replace(office.system, department="market-regulation"))
 
 
 def test_only_a_system_that_has_the_case_may_act(office):

@@ -98,7 +98,7 @@ def _warn_of_cancelled(tx: Transaction, cancellations: list[str], since: datetim
         return
     (latest,) = cases.load_cases(tx.session, cancellations[:1]).values()
     if since is None or latest.updated_at >= since:
-        yield f"{CANCELLED_BEFORE if roles.roles_of(tx.actor, latest) else EARLIER_CASE}:{latest.number}"
+        yield f"{CANCELLED_BEFORE if roles.may_open(tx.actor, latest) else EARLIER_CASE}:{latest.number}"
 
 
 def _warn_of_second(
