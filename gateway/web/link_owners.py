@@ -60,9 +60,6 @@ async def list_principals(page: Page | None) -> list[Principal]:
     if (page.visitor.memberships or page.acting) and (found := await _list_owners(page, _KINDS[section], key)):
         return found
     if section != "messages" and (mandate := await _find_mandate(page, _KINDS[section], key)):
-        if page.acting and mandate["id"] == page.acting.mandate:
-            # another mandate would not open the page either
-            return []
         return [_person(page, mandate)]
     if section in ("cases", "joint", "bookings") and not page.channel.base:
         return await _list_people(page, key)
@@ -85,10 +82,10 @@ def render_outside_mandate(page: Page, item: str) -> Response:
 
 
 async def _find_mandate(page: Page, kind: str, key: str) -> dict[str, Any] | None:
-    """Return a mandate that covers the link, and preferably the one in use."""
+    """Return a mandate that covers the link. If the one in use does, another one would not open the page either."""
     in_use = page.acting.mandate if page.acting else None
-    mandates = {mandate["id"]: mandate for mandate in page.signed_in.mandates}
-    if not mandates.keys() - {in_use}:
+    others = {mandate["id"]: mandate for mandate in page.signed_in.mandates if mandate["id"] != in_use}
+    if not others:
         return None
     # `cases` returns the first one that covers it
     principals = {}
@@ -98,7 +95,7 @@ async def _find_mandate(page: Page, kind: str, key: str) -> dict[str, Any] | Non
         found = await page.call_as_oneself(cases.get_link_mandate, kind, key, principals)
     except ServiceError, InternalError:
         return None
-    return mandates.get(found)
+    return others.get(found)
 
 
 def to_principal(mandate: dict[str, Any]) -> authorization.Principal:
@@ -131,16 +128,21 @@ async def _list_owners(page: Page, kind: str, key: str) -> list[Principal]:
 
 
 async def _list_people(page: Page, number: str) -> list[Principal]:
-    """A guardian gets the mails about a child's case, but sees it only while acting for the child."""
+    """A guardian gets the mails about a child's case, but sees it only while acting for the child.
+
+    The session has only the newest mandates. `_find_mandate` has ruled them out, so this lists the older ones.
+    """
     try:
         received = (await page.call_as_oneself(identity.list_mandates))["received"]
     except ServiceError, InternalError:
         return []
-    in_use = page.acting.mandate if page.acting else None
+    ruled_out = {mandate["id"] for mandate in page.signed_in.mandates}
+    if page.acting:
+        ruled_out.add(page.acting.mandate)
     return [
         Principal(mandate["name"], _url(page, f"mandates/{mandate['id']}/act"))
         for mandate in received
-        if mandate["status"] == "live" and mandate["id"] != in_use and mandate["number"] in (None, number)
+        if mandate["status"] == "live" and mandate["id"] not in ruled_out and mandate["number"] in (None, number)
     ]
 
 

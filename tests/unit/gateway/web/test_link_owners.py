@@ -131,6 +131,11 @@ def test_no_second_mandate_is_offered_if_the_one_in_use_covers_the_link(link):
     assert presses(page) == []
 
 
+def test_no_mandate_is_offered_that_is_known_not_to_cover_the_link():
+    page = acting_for_mother(**{"cases.get_link_mandate": None}).get("/cases/1", headers=PAGE)
+    assert presses(page) == []
+
+
 def test_an_agents_own_link_leads_back_to_themselves():
     gateway = acting_for_mother(**{"cases.get_link_owner": "sub-1", "cases.get_link_mandate": None})
     (press,) = presses(gateway.get("/cases/1", headers=PAGE))
