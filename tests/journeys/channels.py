@@ -165,7 +165,8 @@ class Pages(Channel):
                 is_decided = translate("automatic.decided") in page.text and "/result" in page.html
                 journey = application.journey
                 # an agent proves no identity, but the principal does who applies again after the agent has left
-                is_taken_over = journey.leaver is not None and not application.agent.grant
+                has_filer_left = journey.leaver is not None or journey.filer.person.is_closed
+                is_taken_over = has_filer_left and not application.agent.grant
                 is_expected = journey.combination.is_approved_at_once or (
                     is_taken_over and journey.combination.service.is_automatic
                 )

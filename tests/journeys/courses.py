@@ -92,7 +92,9 @@ def _visit(journey: Journey) -> None:
         pages = journey.combination.channel.pages(agent)
         browser = pages.browser(journey, agent)
         page = browser.open(pages.base + url)
-        journey.record("next-step.visit", VISIT_PLACE in page.text and "finish_step" not in page.html, page)
+        # the guide has the address of the office that has given the case away
+        has_right_place = (VISIT_PLACE in page.text) != journey.is_transferred
+        journey.record("next-step.visit", has_right_place and "finish_step" not in page.html, page)
         if pages.name == "counter":
             browser.post(f"{pages.base}{url}/next", version | {"action": "record_visit"}).require_ok()
             return
