@@ -3,16 +3,20 @@
 import uuid
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from sqlalchemy import text
 
+from chassis.domain.confirmed_warnings import list_unconfirmed
 from gateway.i18n import CATALOGUES
 from gateway.printing.certificates.template_context import template_data
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
+from services.cases.core.handling import assignable_officers
+from services.cases.integrations.case_system_officials.commands import act_for_official
 from tests.support.cases.asked_approval import EVERYTHING
 from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.cases.for_whom import say_for_whom
@@ -202,6 +206,18 @@ def test_the_paper_of_a_cancelled_licence_does_not_bring_it_back_unseen(office, 
     granted = {"valid_until": "2027-01-31"} if effect == "replaces" else {}
     assert office.warnings(office.apply(f"stall-{effect}"), **granted) == [f"cancelled-before:{cancellation}"]
     assert office.warnings(office.apply(f"stall-{effect}", id_number=new_id_number()), **granted) == []
+
+
+def test_a_systems_official_is_warned_of_a_cancellation_that_an_officer_has_approved(office):
+    system = Actor("registry", "registry", department=OFFICER.department, scopes=(WORK_SCOPE,), client_name="业务系统")
+    office.do(assignable_officers.remember, actor=system)
+    cancellation = office.get("stall-ends", office.get("stall-issues"))
+    renewal = office.apply("stall-renews")
+    office.act(renewal, "assign", details={"to": system.subject})
+    approve = partial(act_for_official, official={"id": "8017", "name": "欧阳明"}, versions="*")
+    with pytest.raises(InvalidInput) as warned:
+        office.do(approve, renewal, "accept_and_approve", actor=system)
+    assert list_unconfirmed(warned.value) == [f"cancelled-before:{cancellation}"]
 
 
 def test_an_expired_card_is_not_renewed_unseen_after_its_cancellation_on_paper(office):
