@@ -11,6 +11,8 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
+from chassis.domain.responses.guardianships import MAX_SESSION_MANDATES
+from chassis.domain.responses.my_cases import LinkOwner
 from gateway.rpc.calls import InternalError
 from gateway.rpc.methods import cases, identity, rating
 from gateway.web.page import Page
@@ -57,11 +59,17 @@ async def list_principals(page: Page | None) -> list[Principal]:
         return []
     if section == "certificates":
         key = key.partition("-")[0]
-    if (page.visitor.memberships or page.acting) and (found := await _list_owners(page, _KINDS[section], key)):
-        return found
-    if section != "messages" and (mandate := await _find_mandate(page, _KINDS[section], key)):
-        return [_person(page, mandate)]
-    if section in ("cases", "joint", "bookings") and not page.channel.base:
+    if not (page.visitor.memberships or page.visitor.mandates or page.acting):
+        return []
+    try:
+        owner = await _find_owner(page, _KINDS[section], key)
+    except ServiceError, InternalError:
+        # this runs in an error handler, which must not fail: without the answer, the visitor has to choose
+        return _list_choices(page, _KINDS[section])
+    if owner:
+        return _list_owner(page, owner)
+    has_older_mandates = len(page.visitor.mandates) >= MAX_SESSION_MANDATES
+    if has_older_mandates and section in ("cases", "joint", "bookings") and not page.channel.base:
         return await _list_people(page, key)
     return []
 
@@ -81,21 +89,49 @@ def render_outside_mandate(page: Page, item: str) -> Response:
     )
 
 
-async def _find_mandate(page: Page, kind: str, key: str) -> dict[str, Any] | None:
-    """Return a mandate that covers the link. If the one in use does, another one would not open the page either."""
-    in_use = page.acting.mandate if page.acting else None
-    others = {mandate["id"]: mandate for mandate in page.signed_in.mandates if mandate["id"] != in_use}
-    if not others:
-        return None
-    # `cases` returns the first one that covers it
-    principals = {}
-    for mandate in sorted(page.signed_in.mandates, key=lambda mandate: mandate["id"] != in_use):
-        principals[mandate["id"]] = to_principal(mandate)
-    try:
-        found = await page.call_as_oneself(cases.get_link_mandate, kind, key, principals)
-    except ServiceError, InternalError:
-        return None
-    return others.get(found)
+async def _find_owner(page: Page, kind: str, key: str) -> LinkOwner | None:
+    companies = {member["company"]: member["items"] for member in _list_other_memberships(page)}
+    if kind == "message":
+        writer = await page.call_as_oneself(rating.get_message_owner, key, companies)
+        return LinkOwner(account=writer, mandate=None) if writer else None
+    # The mandate in use comes first: if it covers the link, another one would not open the page either.
+    mandates = {}
+    for mandate in sorted(page.signed_in.mandates, key=lambda mandate: not _is_in_use(page, mandate)):
+        mandates[mandate["id"]] = to_principal(mandate)
+    return await page.call_as_oneself(cases.get_link_owner, kind, key, companies, mandates)
+
+
+def _list_owner(page: Page, owner: LinkOwner) -> list[Principal]:
+    """Return the owner, unless the visitor acts for them already."""
+    visitor = page.signed_in
+    if page.acting and owner["account"] == visitor.actor.subject:
+        return [Principal(visitor.name, _stop_url(page), is_owner=True)]
+    for member in _list_other_memberships(page):
+        if member["company"] == owner["account"]:
+            return [_company(page, member, is_owner=True)]
+    for mandate in visitor.mandates:
+        if mandate["id"] == owner["mandate"] and not _is_in_use(page, mandate):
+            return [_person(page, mandate)]
+    return []
+
+
+def _list_choices(page: Page, kind: str) -> list[Principal]:
+    choices = [_company(page, member, is_owner=False) for member in _list_other_memberships(page)]
+    if kind == "message" or page.channel.base:
+        return choices
+    for mandate in page.signed_in.mandates:
+        if not _is_in_use(page, mandate):
+            url = _url(page, f"mandates/{mandate['id']}/act")
+            choices.append(Principal(mandate["name"], url))
+    return choices
+
+
+def _list_other_memberships(page: Page) -> list[dict[str, Any]]:
+    return [member for member in page.signed_in.memberships if member["company"] != page.actor.subject]
+
+
+def _is_in_use(page: Page, mandate: dict[str, Any]) -> bool:
+    return page.acting is not None and page.acting.mandate == mandate["id"]
 
 
 def to_principal(mandate: dict[str, Any]) -> authorization.Principal:
@@ -110,27 +146,10 @@ def _person(page: Page, mandate: dict[str, Any]) -> Principal:
     return Principal(mandate["name"], _url(page, f"mandates/{mandate['id']}/act"), is_owner=True, is_person=True)
 
 
-async def _list_owners(page: Page, kind: str, key: str) -> list[Principal]:
-    visitor = page.signed_in
-    others = [member for member in visitor.memberships if member["company"] != page.actor.subject]
-    companies = {member["company"]: member["items"] for member in others}
-    try:
-        if kind == "message":
-            owner = await page.call_as_oneself(rating.get_message_owner, key, companies)
-        else:
-            owner = await page.call_as_oneself(cases.get_link_owner, kind, key, companies)
-    except ServiceError, InternalError:
-        # this runs in an error handler, which must not fail: without the answer, the visitor has to choose
-        return [_company(page, member, is_owner=False) for member in others]
-    if page.acting and owner == visitor.actor.subject:
-        return [Principal(visitor.name, _stop_url(page), is_owner=True)]
-    return [_company(page, member, is_owner=True) for member in others if member["company"] == owner]
-
-
 async def _list_people(page: Page, number: str) -> list[Principal]:
     """A guardian gets the mails about a child's case, but sees it only while acting for the child.
 
-    The session has only the newest mandates. `_find_mandate` has ruled them out, so this lists the older ones.
+    The session has only the newest mandates. `_find_owner` has ruled them out, so this lists the older ones.
     """
     try:
         received = (await page.call_as_oneself(identity.list_mandates))["received"]

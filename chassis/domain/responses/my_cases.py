@@ -59,6 +59,14 @@ class CaseName(TypedDict):
     """Whom the case is about."""
 
 
+class LinkOwner(TypedDict):
+    """The response of `get_link_owner`."""
+
+    account: str
+    mandate: str | None
+    """The id of the mandate that covers the link. None if the owner is the actor or one of their companies."""
+
+
 class MandateTarget(TypedDict):
     """The fields of `authorization.Target`, which an agent's mandate has to cover."""
 

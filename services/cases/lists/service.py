@@ -20,7 +20,6 @@ _NOTES_BATCH_SIZE = 500
 class ListEntrypoints(OverviewEntrypoints):
     get_named = rpc_in_transaction(beneficiary_name.list_named)
     get_called = rpc_in_transaction(beneficiary_name.list_called)
-    get_link_mandate = rpc_in_transaction(link_owner.get_link_mandate)
     get_mandate_targets = rpc_in_transaction(link_owner.get_mandate_targets)
     get_link_owner = rpc_in_transaction(link_owner.get_link_owner)
     list_cases = rpc_in_transaction(queries.list_cases)

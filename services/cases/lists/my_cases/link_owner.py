@@ -7,7 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.domain.responses.my_cases import MandateTarget
+from chassis.domain.responses.my_cases import LinkOwner, MandateTarget
 from onehall.contracts.actors import Mandate
 from onehall.contracts.authorization import Principal, Target, is_in_scope, is_represented_by
 from onehall.contracts.errors import NotPermitted
@@ -40,27 +40,23 @@ _BY_ID: Final = {
 }
 
 
-def get_link_owner(tx: Transaction, kind: str, key: str, companies: Mapping[str, Sequence[str]]) -> str | None:
-    """Return the owner of what a link names, if it is the actor or one of their companies. This gives no access.
+def get_link_owner(
+    tx: Transaction, kind: str, key: str, companies: Mapping[str, Sequence[str]], mandates: Mapping[str, Principal]
+) -> LinkOwner | None:
+    """Return the owner of what a link names, if it is the actor or somebody whom they represent. This gives no access.
 
-    `companies` come from the actor's session, each with the items to which the membership is limited, if any.
+    Both lists come from the actor's session: `companies` with the items to which each membership is limited, if any,
+    and `mandates` by id. Of several mandates that cover the link, the first one is returned.
     """
-    mandates = {company: Mandate(items=tuple(items)) if items else None for company, items in companies.items()}
-    mandates[tx.actor.subject] = tx.actor.mandate
-    for target in _load_targets(tx, kind, key, list(mandates)):
-        if target.applicant in mandates and is_in_scope(mandates[target.applicant], target):
-            return target.applicant
-    return None
-
-
-def get_link_mandate(tx: Transaction, kind: str, key: str, mandates: Mapping[str, Principal]) -> str | None:
-    """Return the id of the first mandate that covers what a link names. `mandates` come from the actor's session, by
-    id. This gives no access."""
-    accounts = [principal["account"] for principal in mandates.values()]
-    for target in _load_targets(tx, kind, key, accounts):
+    scopes = {company: Mandate(items=tuple(items)) if items else None for company, items in companies.items()}
+    scopes[tx.actor.subject] = tx.actor.mandate
+    principals = [principal["account"] for principal in mandates.values()]
+    for target in _load_targets(tx, kind, key, [*scopes, *principals]):
+        if target.applicant in scopes and is_in_scope(scopes[target.applicant], target):
+            return LinkOwner(account=target.applicant, mandate=None)
         for mandate, principal in mandates.items():
             if is_represented_by([principal], target):
-                return mandate
+                return LinkOwner(account=principal["account"], mandate=mandate)
     return None
 
 

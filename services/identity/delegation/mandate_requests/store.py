@@ -13,6 +13,7 @@ from sqlalchemy import delete, insert, or_, select, text, update
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.responses.companies import MAX_COMPANIES
+from chassis.domain.responses.guardianships import MAX_SESSION_MANDATES
 from services.identity.core import tables
 from services.identity.core.assurance import CHECKED
 from services.identity.core.identifiers.domain import PHONE
@@ -73,7 +74,7 @@ _FIRST = Prepared(
         FROM mandates AS held JOIN accounts AS principal ON principal.subject = held.principal
         WHERE held.agent = :subject AND held.accepted_at IS NOT NULL AND held.ended_at IS NULL AND held.ends_at > :now
             AND principal.closed_at IS NULL
-        ORDER BY held.kind = 'guardianship' DESC, held.accepted_at DESC, held.id LIMIT 5)
+        ORDER BY held.kind = 'guardianship' DESC, held.accepted_at DESC, held.id LIMIT :max_mandates)
         UNION ALL
         -- mandates that have ended, too: the history of a case still names their agents
         (SELECT agent.subject, 'helps', agent.name, NULL, NULL, max(coalesce(held.accepted_at, held.created_at))
@@ -132,6 +133,7 @@ def list_first(session: Session, subject: str, now: datetime) -> dict[str, list[
     times = {"waits_since": now - ANSWER_PERIOD, "agreed_since": now - COUNTER_PERIOD, "now": now}
     times["offered_since"] = now - OFFER_LIFETIME
     limits = {"invited_since": now - INVITATION_LIFETIME, "max_companies": MAX_COMPANIES + _MAX_INVITATIONS}
+    limits["max_mandates"] = MAX_SESSION_MANDATES
     rows = _FIRST.execute(session, {"subject": subject, **limits, **times}).all()
     companies = [{"id": row.id, "name": row.name} | row.company for row in rows if row.company]
     invitations = [company for company in companies if company["is_invitation"]]

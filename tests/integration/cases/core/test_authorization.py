@@ -175,11 +175,12 @@ def test_the_owner_of_a_link_is_named_only_to_whom_it_opens(birth, do):
         ("draft", filed_draft),
         ("attachment", birth.upload({"draft": draft}, "household-register")),
     ):
-        assert do(birth.citizen, get_link_owner, *link, {}) == owner
-        assert do(member, get_link_owner, *link, {"other": [], owner: ["birth"]}) == owner
-        assert do(member, get_link_owner, *link, {owner: ["elderly-card"]}) is None
-        assert do(member, get_link_owner, *link, {"other": []}) is None
-        assert do(member, get_link_owner, link[0], "\0", {owner: []}) is None
+        found = {"account": owner, "mandate": None}
+        assert do(birth.citizen, get_link_owner, *link, {}, {}) == found
+        assert do(member, get_link_owner, *link, {"other": [], owner: ["birth"]}, {}) == found
+        assert do(member, get_link_owner, *link, {owner: ["elderly-card"]}, {}) is None
+        assert do(member, get_link_owner, *link, {"other": []}, {}) is None
+        assert do(member, get_link_owner, link[0], "\0", {owner: []}, {}) is None
 
 
 @pytest.fixture

@@ -147,8 +147,9 @@ def test_the_agent_for_a_bundle_books_for_its_part_but_not_for_the_service_alone
         city.do(agent, bookings.book, REGISTRATION, "b", TEN)
     alone = city.do(birth.citizen, bookings.book, REGISTRATION, "b", TEN)
     assert [own["id"] for own in city.do(agent, booking_queries.get_own_bookings)] == [booking]
-    owners = [city.do(person(), get_link_owner, "booking", key, {agent.subject: ["birth"]}) for key in (booking, alone)]
-    assert owners == [agent.subject, None]
+    companies = {agent.subject: ["birth"]}
+    assert city.do(person(), get_link_owner, "booking", booking, companies, {})["account"] == agent.subject
+    assert city.do(person(), get_link_owner, "booking", alone, companies, {}) is None
 
 
 def test_an_invented_time_is_refused(city):

@@ -181,7 +181,8 @@ def test_an_agents_link_finds_the_mandate_that_covers_the_case(applicant, replic
         "other": {"account": applicant.account, "items": ["elderly-card"], "case": None},
         "covering": {"account": applicant.account, "items": [ITEM], "case": None},
     }
-    assert replica.call("get_link_mandate", "case", number, mandates, actor=Actor("agent-1", "web")) == "covering"
+    owner = replica.call("get_link_owner", "case", number, {}, mandates, actor=Actor("agent-1", "web"))
+    assert owner == {"account": applicant.account, "mandate": "covering"}
 
 
 def test_the_counter_lists_open_cases_without_an_action(applicant):

@@ -19,13 +19,17 @@ COMPANIES = [
 ]
 
 
+def owned_by(account, mandate=None):
+    return {"account": account, "mandate": mandate}
+
+
 def answers(owner, **claims):
     token = make_token(sub="company:7", client_id="web", act={"sub": "sub-1"}, **claims)
     reads = ("case_file", "joint_case", "booking", "certificate", "encounters", "attachment")
     return {f"cases.get_{read}": NotFound(read) for read in reads} | {
         "cases.get_draft": NotFound("draft", "k"),
         "rating.get_message": NotFound("message"),
-        "cases.get_link_owner": owner,
+        "cases.get_link_owner": owned_by(owner) if isinstance(owner, str) else owner,
         "rating.get_message_owner": owner,
         "identity.get_web_session": web_session() | {"companies": COMPANIES},
         "identity.list_mandates": {"received": []},
@@ -56,7 +60,7 @@ def test_only_the_owning_company_is_offered(link, lookup):
     page = gateway.get(link, headers=PAGE)
     assert "This belongs to 第7公司" in page.text
     (asked,) = (arguments for name, arguments, _ in rpc.calls if name.endswith("_owner"))
-    assert tuple(asked) == (*lookup, {f"company:{n}": [] for n in range(1, 9)})
+    assert tuple(asked)[: len(lookup) + 1] == (*lookup, {f"company:{n}": [] for n in range(1, 9)})
     assert not rpc.of("identity.list_mandates")
     (press,) = presses(page)
     assert press.startswith("/account/companies/m-7/act")
@@ -104,12 +108,26 @@ def as_daughter(**more):
 
 @pytest.mark.parametrize("link", ["/cases/1", "/drafts/k/check", "/cases?for-person=mother&for-item=residence-permit"])
 def test_an_agents_link_opens_with_the_mandate_that_covers_it(link):
-    gateway = as_daughter(**{"cases.get_link_mandate": "m-residence-permit"})
+    gateway = as_daughter(**{"cases.get_link_owner": owned_by("mother", "m-residence-permit")})
     page = gateway.get(link, headers=PAGE)
     assert "This belongs to 周桂芳" in page.text
     (press,) = presses(page)
     assert press.startswith("/account/mandates/m-residence-permit/act")
     assert gateway.post(press).headers["location"] == link
+
+
+def test_the_page_of_a_link_that_is_nobodys_makes_two_rpcs():
+    session = web_session() | {"family": MANDATES, "companies": COMPANIES}
+    rpc, gateway = signed_in(answers(None) | {"identity.get_web_session": session})
+    assert gateway.get("/cases/1", headers=PAGE).status_code == 404
+    cached = ("identity.get_web_session", "identity.answer_protocol")
+    called = [name for name, _, _ in rpc.calls if name not in cached]
+    assert called == ["cases.get_case_file", "cases.get_link_owner"]
+
+
+def test_an_agent_chooses_if_the_lookup_fails():
+    page = as_daughter(**{"cases.get_link_owner": InternalError("cases.get_link_owner")}).get("/cases/1", headers=PAGE)
+    assert [press.split("/")[3] for press in presses(page)] == ["m-elderly-card", "m-residence-permit"]
 
 
 def acting_for_mother(**more):
@@ -123,21 +141,21 @@ def acting_for_mother(**more):
 
 @pytest.mark.parametrize("link", ["/documents/1", "/cases/1"])
 def test_no_second_mandate_is_offered_if_the_one_in_use_covers_the_link(link):
-    def first_covering(kind, key, mandates):
-        return next(iter(mandates))
+    def first_covering(kind, key, companies, mandates):
+        return owned_by("mother", next(iter(mandates)))
 
-    page = acting_for_mother(**{"cases.get_link_mandate": first_covering}).get(link, headers=PAGE)
+    page = acting_for_mother(**{"cases.get_link_owner": first_covering}).get(link, headers=PAGE)
     assert page.status_code == 404
     assert presses(page) == []
 
 
 def test_no_mandate_is_offered_that_is_known_not_to_cover_the_link():
-    page = acting_for_mother(**{"cases.get_link_mandate": None}).get("/cases/1", headers=PAGE)
+    page = acting_for_mother().get("/cases/1", headers=PAGE)
     assert presses(page) == []
 
 
 def test_an_agents_own_link_leads_back_to_themselves():
-    gateway = acting_for_mother(**{"cases.get_link_owner": "sub-1", "cases.get_link_mandate": None})
+    gateway = acting_for_mother(**{"cases.get_link_owner": owned_by("sub-1")})
     (press,) = presses(gateway.get("/cases/1", headers=PAGE))
     assert press == "/account/mandates/stop?next=%2Fcases%2F1"
     assert gateway.post(press).headers["location"] == "/cases/1"

@@ -8,6 +8,7 @@ from html import unescape
 
 import pytest
 
+from chassis.domain.responses.guardianships import MAX_SESSION_MANDATES
 from gateway.rpc.calls import InternalError
 from onehall.contracts.errors import NotFound, NotPermitted
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client, web_session
@@ -40,12 +41,15 @@ def test_a_hidden_page_leads_whoever_may_see_it_to_sign_in(address: str, call: s
     assert len(rpc.of("identity.get_web_session")) == 1
 
 
-def test_a_guardian_opens_the_link_in_a_mail_about_a_childs_case() -> None:
+def test_a_guardian_of_more_wards_than_the_session_has_opens_the_link_in_a_mail() -> None:
     child = MANDATE | {"id": "m-7", "kind": "guardianship", "name": "李华", "item": None, "number": None}
     useless = [child | {"id": "m-8", "status": "ended"}, child | {"id": "m-9", "number": "OH-8"}]
+    newer = [child | {"id": f"n-{n}", "kind": "acts", "account": f"ward-{n}"} for n in range(MAX_SESSION_MANDATES)]
     answers = {
+        "identity.get_web_session": web_session() | {"family": newer},
         "cases.get_case_file": NotFound("case", "OH-7"),
-        "identity.list_mandates": {"received": [child, *useless], "given": []},
+        "cases.get_link_owner": None,
+        "identity.list_mandates": {"received": [*newer, child, *useless], "given": []},
         "identity.get_acting": acting_for(),
     }
     rpc, gateway = signed_in(answers)
