@@ -64,8 +64,8 @@ async def accept_membership(services: Services, actor: ActorOfKnownClient, membe
 async def end_membership(
     services: Services, actor: ActorOfKnownClient, membership: Id, confirmed: Confirmed = None
 ) -> Response:
-    """End a membership or an invitation: the caller's own, or one that they manage. Its tokens stop working within five
-    minutes."""
+    """End a membership or an invitation: the caller's own, or one that they manage. Its tokens stop working within two
+    seconds."""
     await services.by(actor).call(identity.end_membership, membership, confirmed or [])
     return Response(status_code=204)
 

@@ -52,8 +52,8 @@ async def accept_mandate(services: Services, actor: ActorOfKnownClient, mandate:
 
 @router.delete("/mandates/{mandate:code}", status_code=204)
 async def end_mandate(services: Services, actor: CasesActor, mandate: Id) -> Response:
-    """End a mandate. Both sides can do this at any time. Tokens that were issued for it stop working within five
-    minutes."""
+    """End a mandate. Both sides can do this at any time. Tokens that were issued for it stop working within two
+    seconds."""
     await services.by(actor).call(identity.end_mandate, mandate)
     return Response(status_code=204)
 

@@ -376,7 +376,7 @@ properties:
       labels: {type: object, minProperties: 1, maxProperties: 60, additionalProperties: {$ref: "#/$defs/languages"}}
       # the document whose picture it shows, as a card shows its holder
       photo: {$ref: "#/$defs/code"}
-      # a department has added the photo to an imported guide, so API clients can approve without it
+      # a department has added the photo to an imported guide. Staff can ask for it, whatever the answers are
       photo_is_added: {type: boolean}
       # the imported service concerns nothing but the applicant, so nobody states a subject
       is_about_applicant_only: {type: boolean}
@@ -735,7 +735,7 @@ $defs:
       x-public: {type: boolean}
       # the document that proves the answer: officers see both side by side
       x-shown-by: {type: string}
-      # a department has added it to an imported guide, so it is required only on pages
+      # a department has added it to an imported guide. A question of the form is then required only on pages
       x-added: {type: boolean}
       # of an added question: API clients may omit it even if they answer other added ones
       x-independent: {type: boolean}
