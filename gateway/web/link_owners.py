@@ -5,6 +5,7 @@ Switching takes a press (a POST), because a link alone must not change in whose 
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 from urllib.parse import quote
@@ -45,8 +46,8 @@ class Principal:
 
 
 async def list_principals(page: Page | None) -> list[Principal]:
-    """Return the link's owner if the visitor may act for them, or it is the visitor. Otherwise return the people for
-    whom they may act. Neither reveals that anybody else's case exists."""
+    """Return the link's owner if the visitor may act for them, or it is the visitor. If the lookup fails, return all
+    for whom they may act. Neither reveals that anybody else's case exists."""
     if page is None or page.visitor is None or not page.channel.is_own_device or page.request.method != "GET":
         return []
     if linked := page.linked_membership:
@@ -62,16 +63,12 @@ async def list_principals(page: Page | None) -> list[Principal]:
     if not (page.visitor.memberships or page.visitor.mandates or page.acting):
         return []
     try:
-        owner = await _find_owner(page, _KINDS[section], key)
+        mandates = await _list_mandates(page)
+        owner = await _find_owner(page, _KINDS[section], key, mandates)
     except ServiceError, InternalError:
         # this runs in an error handler, which must not fail: without the answer, the visitor has to choose
         return _list_choices(page, _KINDS[section])
-    if owner:
-        return _list_owner(page, owner)
-    has_older_mandates = len(page.visitor.mandates) >= MAX_SESSION_MANDATES
-    if has_older_mandates and section in ("cases", "joint", "bookings") and not page.channel.base:
-        return await _list_people(page, key)
-    return []
+    return _list_owner(page, owner, mandates) if owner else []
 
 
 def render_outside_mandate(page: Page, item: str) -> Response:
@@ -89,19 +86,25 @@ def render_outside_mandate(page: Page, item: str) -> Response:
     )
 
 
-async def _find_owner(page: Page, kind: str, key: str) -> LinkOwner | None:
+async def _list_mandates(page: Page) -> Sequence[Mapping[str, Any]]:
+    if len(page.signed_in.mandates) < MAX_SESSION_MANDATES:
+        return page.signed_in.mandates
+    return await page.call_as_oneself(identity.list_held_mandates)
+
+
+async def _find_owner(page: Page, kind: str, key: str, mandates: Sequence[Mapping[str, Any]]) -> LinkOwner | None:
     companies = {member["company"]: member["items"] for member in _list_other_memberships(page)}
     if kind == "message":
         writer = await page.call_as_oneself(rating.get_message_owner, key, companies)
         return LinkOwner(account=writer, mandate=None) if writer else None
     # The mandate in use comes first: if it covers the link, another one would not open the page either.
-    mandates = {}
-    for mandate in sorted(page.signed_in.mandates, key=lambda mandate: not _is_in_use(page, mandate)):
-        mandates[mandate["id"]] = to_principal(mandate)
-    return await page.call_as_oneself(cases.get_link_owner, kind, key, companies, mandates)
+    principals = {}
+    for mandate in sorted(mandates, key=lambda mandate: not _is_in_use(page, mandate)):
+        principals[mandate["id"]] = to_principal(mandate)
+    return await page.call_as_oneself(cases.get_link_owner, kind, key, companies, principals)
 
 
-def _list_owner(page: Page, owner: LinkOwner) -> list[Principal]:
+def _list_owner(page: Page, owner: LinkOwner, mandates: Sequence[Mapping[str, Any]]) -> list[Principal]:
     """Return the owner, unless the visitor acts for them already."""
     visitor = page.signed_in
     if page.acting and owner["account"] == visitor.actor.subject:
@@ -109,7 +112,7 @@ def _list_owner(page: Page, owner: LinkOwner) -> list[Principal]:
     for member in _list_other_memberships(page):
         if member["company"] == owner["account"]:
             return [_company(page, member, is_owner=True)]
-    for mandate in visitor.mandates:
+    for mandate in mandates:
         if mandate["id"] == owner["mandate"] and not _is_in_use(page, mandate):
             return [_person(page, mandate)]
     return []
@@ -130,39 +133,20 @@ def _list_other_memberships(page: Page) -> list[dict[str, Any]]:
     return [member for member in page.signed_in.memberships if member["company"] != page.actor.subject]
 
 
-def _is_in_use(page: Page, mandate: dict[str, Any]) -> bool:
+def _is_in_use(page: Page, mandate: Mapping[str, Any]) -> bool:
     return page.acting is not None and page.acting.mandate == mandate["id"]
 
 
-def to_principal(mandate: dict[str, Any]) -> authorization.Principal:
+def to_principal(mandate: Mapping[str, Any]) -> authorization.Principal:
     items = [mandate["item"]] if mandate["item"] else []
     return authorization.Principal(account=mandate["account"], items=items, case=mandate["number"])
 
 
-def _person(page: Page, mandate: dict[str, Any]) -> Principal:
+def _person(page: Page, mandate: Mapping[str, Any]) -> Principal:
     if page.channel.base:
         url = page.path_and_query.removeprefix(page.channel.base)
         return Principal(mandate["name"], url, is_owner=True, is_on_web=True)
     return Principal(mandate["name"], _url(page, f"mandates/{mandate['id']}/act"), is_owner=True, is_person=True)
-
-
-async def _list_people(page: Page, number: str) -> list[Principal]:
-    """A guardian gets the mails about a child's case, but sees it only while acting for the child.
-
-    The session has only the newest mandates. `_find_owner` has ruled them out, so this lists the older ones.
-    """
-    try:
-        received = (await page.call_as_oneself(identity.list_mandates))["received"]
-    except ServiceError, InternalError:
-        return []
-    ruled_out = {mandate["id"] for mandate in page.signed_in.mandates}
-    if page.acting:
-        ruled_out.add(page.acting.mandate)
-    return [
-        Principal(mandate["name"], _url(page, f"mandates/{mandate['id']}/act"))
-        for mandate in received
-        if mandate["status"] == "live" and mandate["id"] not in ruled_out and mandate["number"] in (None, number)
-    ]
 
 
 def _company(page: Page, membership: dict[str, Any], *, is_owner: bool) -> Principal:

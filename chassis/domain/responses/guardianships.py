@@ -14,6 +14,16 @@ MAX_SESSION_MANDATES: Final = 5
 Obstacle = Literal["card-not-read"]
 
 
+class HeldMandate(TypedDict):
+    """A mandate or guardianship in force, for its agent. `name` and `account` are the principal's."""
+
+    id: str
+    name: str
+    account: str
+    item: str | None
+    number: str | None
+
+
 class GuardianshipEntry(TypedDict):
     """As it was typed. A day of birth counts only if the person's ID number does not contain it."""
 

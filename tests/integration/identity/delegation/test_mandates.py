@@ -125,6 +125,19 @@ def test_it_ends_after_its_last_day(people):
     refused(exchange(people, mandate))
 
 
+def test_an_agent_holds_only_accepted_mandates_that_have_not_ended(people, accepted):
+    def held(account):
+        with people.database.transaction() as session:
+            found = queries.list_held_mandates(people.tx(session, as_person(account)))
+        return [(mandate["id"], mandate["account"]) for mandate in found]
+
+    grant(people, item="residence-permit")
+    assert held(people.agent) == [(accepted["id"], people.principal.subject)]
+    assert held(people.principal) == []
+    change(people, commands.end, people.principal, accepted)
+    assert held(people.agent) == []
+
+
 def test_an_offer_expires_after_two_weeks(people):
     mandate = grant(people)
     people.after(days=15)

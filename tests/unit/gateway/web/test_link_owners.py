@@ -32,7 +32,6 @@ def answers(owner, **claims):
         "cases.get_link_owner": owned_by(owner) if isinstance(owner, str) else owner,
         "rating.get_message_owner": owner,
         "identity.get_web_session": web_session() | {"companies": COMPANIES},
-        "identity.list_mandates": {"received": []},
         "identity.list_companies": {"memberships": []},
         "identity.get_acting": {"access_token": token, "name": "第7公司", "item": None, "number": None},
     }
@@ -61,7 +60,7 @@ def test_only_the_owning_company_is_offered(link, lookup):
     assert "This belongs to 第7公司" in page.text
     (asked,) = (arguments for name, arguments, _ in rpc.calls if name.endswith("_owner"))
     assert tuple(asked)[: len(lookup) + 1] == (*lookup, {f"company:{n}": [] for n in range(1, 9)})
-    assert not rpc.of("identity.list_mandates")
+    assert not rpc.of("identity.list_held_mandates")
     (press,) = presses(page)
     assert press.startswith("/account/companies/m-7/act")
     assert gateway.post(press).headers["location"] == link
@@ -133,8 +132,7 @@ def test_an_agent_chooses_if_the_lookup_fails():
 def acting_for_mother(**more):
     token = make_token(sub="mother", client_id="web", act={"sub": "sub-1"})
     mandate = {"access_token": token, "name": "周桂芳", "item": "residence-permit", "number": None}
-    received = [listed | {"status": "live"} for listed in MANDATES]
-    gateway = as_daughter(**{"identity.get_acting": mandate, "identity.list_mandates": {"received": received}} | more)
+    gateway = as_daughter(**{"identity.get_acting": mandate} | more)
     gateway.post("/account/mandates/m-residence-permit/act")
     return gateway
 

@@ -12,7 +12,7 @@ from chassis.domain.responses.guardianships import MAX_SESSION_MANDATES
 from gateway.rpc.calls import InternalError
 from onehall.contracts.errors import NotFound, NotPermitted
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client, web_session
-from tests.support.gateway.sessions import MANDATE, acting_for, signed_in
+from tests.support.gateway.sessions import acting_for, signed_in
 
 PAGE = {"Accept": "text/html", "Accept-Language": "en"}
 SIGN_IN = re.compile(r'href="(/[\w/]*login[^"]*)"[^>]*>Sign in with another account')
@@ -41,24 +41,30 @@ def test_a_hidden_page_leads_whoever_may_see_it_to_sign_in(address: str, call: s
     assert len(rpc.of("identity.get_web_session")) == 1
 
 
-def test_a_guardian_of_more_wards_than_the_session_has_opens_the_link_in_a_mail() -> None:
-    child = MANDATE | {"id": "m-7", "kind": "guardianship", "name": "李华", "item": None, "number": None}
-    useless = [child | {"id": "m-8", "status": "ended"}, child | {"id": "m-9", "number": "OH-8"}]
+@pytest.mark.parametrize("link", ["/cases/OH-7", "/drafts/7a0f9a52-6f0a-4d0b-9d3e-0e5d3c1b2a11/check"])
+def test_a_guardian_of_more_wards_than_the_session_has_opens_the_link_in_a_mail(link: str) -> None:
+    child = {"id": "m-7", "name": "李华", "item": None, "number": None, "account": "principal"}
     newer = [child | {"id": f"n-{n}", "kind": "acts", "account": f"ward-{n}"} for n in range(MAX_SESSION_MANDATES)]
+
+    def find_owner(kind, key, companies, mandates):
+        return {"account": mandates["m-7"]["account"], "mandate": "m-7"}
+
     answers = {
         "identity.get_web_session": web_session() | {"family": newer},
         "cases.get_case_file": NotFound("case", "OH-7"),
-        "cases.get_link_owner": None,
-        "identity.list_mandates": {"received": [*newer, child, *useless], "given": []},
+        "cases.get_draft": NotFound("draft", "x"),
+        "cases.get_link_owner": find_owner,
+        "identity.list_held_mandates": [*newer, child],
         "identity.get_acting": acting_for(),
     }
     rpc, gateway = signed_in(answers)
-    page = gateway.get("/cases/OH-7", headers=PAGE).text
+    page = gateway.get(link, headers=PAGE).text
     (path,) = re.findall(r'action="(/account/mandates/[^"]*/act[^"]*)"', page)
-    assert "Open for 李华" in page
-    assert gateway.post(path).headers["location"] == "/cases/OH-7"
-    assert "Open for" not in gateway.get("/cases/OH-7", headers=PAGE).text, "it is not this child's case"
-    assert [actor.subject for name, _, actor in rpc.calls if actor and name == "cases.get_case_file"][-1] == "principal"
+    assert "This belongs to 李华" in page
+    assert gateway.post(path).headers["location"] == link
+    assert "李华" not in gateway.get(link, headers=PAGE).text, "it does not open for this child either"
+    reads = ("cases.get_case_file", "cases.get_draft")
+    assert [actor.subject for name, _, actor in rpc.calls if actor and name in reads][-1] == "principal"
     assert (
         gateway.post("/account/mandates/m-7/act?next=//other.example/cases/").headers["location"].startswith("/items/")
     )
