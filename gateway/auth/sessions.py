@@ -236,7 +236,7 @@ class Visitor:
 
     @property
     def mandates(self) -> list[dict[str, Any]]:
-        """The visitor's newest mandates and guardianships in force, each with its principal's `account`."""
+        """The visitor's mandates and guardianships in force, each with its principal's `account`."""
         return [entry for entry in self.known if entry["kind"] == "acts"]
 
     def find_mandate(self, account: str, item: str) -> dict[str, Any] | None:

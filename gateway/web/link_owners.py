@@ -5,17 +5,16 @@ Switching takes a press (a POST), because a link alone must not change in whose 
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 from urllib.parse import quote
 
 from starlette.responses import Response
 
-from chassis.domain.responses.guardianships import MAX_SESSION_MANDATES
 from chassis.domain.responses.my_cases import LinkOwner
 from gateway.rpc.calls import InternalError
-from gateway.rpc.methods import cases, identity, rating
+from gateway.rpc.methods import cases, rating
 from gateway.web.page import Page
 from onehall.contracts import authorization
 from onehall.contracts.errors import ServiceError
@@ -63,12 +62,11 @@ async def list_principals(page: Page | None) -> list[Principal]:
     if not (page.visitor.memberships or page.visitor.mandates or page.acting):
         return []
     try:
-        mandates = await _list_mandates(page)
-        owner = await _find_owner(page, _KINDS[section], key, mandates)
+        owner = await _find_owner(page, _KINDS[section], key)
     except ServiceError, InternalError:
         # this runs in an error handler, which must not fail: without the answer, the visitor has to choose
         return _list_choices(page, _KINDS[section])
-    return _list_owner(page, owner, mandates) if owner else []
+    return _list_owner(page, owner) if owner else []
 
 
 def render_outside_mandate(page: Page, item: str) -> Response:
@@ -86,25 +84,19 @@ def render_outside_mandate(page: Page, item: str) -> Response:
     )
 
 
-async def _list_mandates(page: Page) -> Sequence[Mapping[str, Any]]:
-    if len(page.signed_in.mandates) < MAX_SESSION_MANDATES:
-        return page.signed_in.mandates
-    return await page.call_as_oneself(identity.list_held_mandates)
-
-
-async def _find_owner(page: Page, kind: str, key: str, mandates: Sequence[Mapping[str, Any]]) -> LinkOwner | None:
+async def _find_owner(page: Page, kind: str, key: str) -> LinkOwner | None:
     companies = {member["company"]: member["items"] for member in _list_other_memberships(page)}
     if kind == "message":
         writer = await page.call_as_oneself(rating.get_message_owner, key, companies)
         return LinkOwner(account=writer, mandate=None) if writer else None
     # The mandate in use comes first: if it covers the link, another one would not open the page either.
     principals = {}
-    for mandate in sorted(mandates, key=lambda mandate: not _is_in_use(page, mandate)):
+    for mandate in sorted(page.signed_in.mandates, key=lambda mandate: not _is_in_use(page, mandate)):
         principals[mandate["id"]] = to_principal(mandate)
     return await page.call_as_oneself(cases.get_link_owner, kind, key, companies, principals)
 
 
-def _list_owner(page: Page, owner: LinkOwner, mandates: Sequence[Mapping[str, Any]]) -> list[Principal]:
+def _list_owner(page: Page, owner: LinkOwner) -> list[Principal]:
     """Return the owner, unless the visitor acts for them already."""
     visitor = page.signed_in
     if page.acting and owner["account"] == visitor.actor.subject:
@@ -112,7 +104,7 @@ def _list_owner(page: Page, owner: LinkOwner, mandates: Sequence[Mapping[str, An
     for member in _list_other_memberships(page):
         if member["company"] == owner["account"]:
             return [_company(page, member, is_owner=True)]
-    for mandate in mandates:
+    for mandate in visitor.mandates:
         if mandate["id"] == owner["mandate"] and not _is_in_use(page, mandate):
             return [_person(page, mandate)]
     return []

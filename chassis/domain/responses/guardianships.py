@@ -8,20 +8,7 @@ PROOFS: Final[tuple[Proof, ...]] = get_args(Proof)
 PROOFS_FOR_ADULTS: Final[tuple[Proof, ...]] = ("court-decision", "appointment")
 """Kinship alone makes nobody the guardian of an adult."""
 
-MAX_SESSION_MANDATES: Final = 5
-"""How many of an agent's guardianships and mandates come with their session: guardianships first, then the newest."""
-
 Obstacle = Literal["card-not-read"]
-
-
-class HeldMandate(TypedDict):
-    """A mandate or guardianship in force, for its agent. `name` and `account` are the principal's."""
-
-    id: str
-    name: str
-    account: str
-    item: str | None
-    number: str | None
 
 
 class GuardianshipEntry(TypedDict):

@@ -400,11 +400,7 @@ def test_query_count_of_mandates_is_constant(driver):
     def read(session):
         return mandate_queries.list_mandates(driver.tx(session, Actor(me, "web", acr=3)))["given"]
 
-    def read_held(session):
-        return mandate_queries.list_held_mandates(driver.tx(session, Actor(other, "web", acr=3)))
-
     _assert_constant_query_count(driver.database, add, read)
-    _assert_constant_query_count(driver.database, add, read_held)
 
 
 def test_query_count_of_waiting_guardianships_is_constant(driver):
@@ -556,7 +552,7 @@ COUNTED_HERE = {
     *("list_documents", "list_evidence", "list_inbox", "list_own_ratings", "list_mandates", "list_sessions"),
     *("list_staff", "list_staff_of", "list_look_reports", "list_staff_changes", "list_access_log"),
     *("list_counter_accounts", "list_log_entries", "list_new_staff"),
-    *("list_waiting_guardianships", "list_access_changes", "list_held_mandates"),
+    *("list_waiting_guardianships", "list_access_changes"),
 }
 COUNTED_THERE = {"list_cases", "list_case_rows", "list_own_cases", "list_work", "list_subscriptions"}
 """The lists that are tested in `lists/test_lists.py`, with all cases of a department."""

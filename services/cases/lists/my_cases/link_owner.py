@@ -45,7 +45,7 @@ def get_link_owner(
 ) -> LinkOwner | None:
     """Return the owner of what a link names, if it is the actor or somebody whom they represent. This gives no access.
 
-    Both lists come from `identity`: `companies` with the items to which each membership is limited, if any,
+    Both lists come from the actor's session: `companies` with the items to which each membership is limited, if any,
     and `mandates` by id. Of several mandates that cover the link, the first one is returned.
     """
     scopes = {company: Mandate(items=tuple(items)) if items else None for company, items in companies.items()}

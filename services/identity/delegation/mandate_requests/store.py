@@ -13,7 +13,6 @@ from sqlalchemy import delete, insert, or_, select, text, update
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.responses.companies import MAX_COMPANIES
-from chassis.domain.responses.guardianships import MAX_SESSION_MANDATES
 from services.identity.core import tables
 from services.identity.core.assurance import CHECKED
 from services.identity.core.identifiers.domain import PHONE
@@ -33,6 +32,9 @@ from services.identity.delegation.mandates.domain import OFFER_LIFETIME
 
 _ROW = [mandate_requests.c[field.name] for field in fields(MandateRequest)]
 _MAX_INVITATIONS: Final = 20
+MAX_SESSION_MANDATES: Final = 200
+"""An agent's tasks, bookings and links rest on the mandates in their session, so the limit is above what a community
+worker holds. Guardianships come first, then the newest."""
 
 _FIRST = Prepared(
     "family_of_session",

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from chassis.domain.responses.guardianships import HeldMandate
 from chassis.util.timestamps import time_view
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.mandates import domain, store
@@ -28,18 +27,6 @@ def list_mandates(tx: Transaction) -> dict[str, Any]:
     return {
         name: [view(each, subject, now) for each in side] for name, side in (("given", given), ("received", received))
     }
-
-
-def list_held_mandates(tx: Transaction) -> list[HeldMandate]:
-    """Return all mandates with which the caller can act now. Their session has only the first few."""
-    subject = domain.require_own(tx.actor)
-    held = []
-    for named in store.list_of(tx.session, subject):
-        mandate = named.mandate
-        if mandate.agent == subject and mandate.status(tx.now) == domain.LIVE:
-            account, item, number = mandate.principal, mandate.item, mandate.number
-            held.append(HeldMandate(id=mandate.id, name=named.principal, account=account, item=item, number=number))
-    return held
 
 
 def view(named: NamedMandate, subject: str, now: datetime) -> dict[str, Any]:

@@ -10,7 +10,6 @@ from services.identity.delegation.mandates import queries as mandate_queries
 
 class MandateEntrypoints(IdentityBase):
     list_mandates = rpc_in_transaction(mandate_queries.list_mandates)
-    list_held_mandates = rpc_in_transaction(mandate_queries.list_held_mandates)
     grant_mandate = rpc_in_transaction(mandate_commands.grant)
     accept_mandate = rpc_in_transaction(mandate_commands.accept)
     end_mandate = rpc_in_transaction(mandate_commands.end)

@@ -15,7 +15,7 @@ from services.identity.authentication.counter_presence.commands import make_proo
 from services.identity.authentication.counter_presence.domain import MAX_UNKNOWN
 from services.identity.authentication.counter_presence.store import is_served
 from services.identity.core.identifiers import store as persons
-from services.identity.delegation.mandate_requests.store import list_first
+from services.identity.delegation.mandate_requests.store import MAX_SESSION_MANDATES, list_first
 from services.identity.delegation.mandates.counter_guardianships import (
     end_guardianship,
     list_guardianships,
@@ -172,6 +172,6 @@ def test_newer_mandates_do_not_push_a_ward_out_of_the_session(counter, driver):
         recorded = session.execute(select(mandates).where(mandates.c.id == guardianship)).one()._asdict()
         newer = {"kind": "authorisation", "item": "elderly-card", "confirmed_by": None}
         newer["accepted_at"] = driver.now + timedelta(seconds=1)
-        for _ in range(5):
+        for _ in range(MAX_SESSION_MANDATES):
             session.execute(insert(mandates).values(recorded | newer | {"id": str(uuid4())}))
         assert guardianship in [entry["id"] for entry in list_first(session, mother, driver.now)["family"]]

@@ -128,14 +128,23 @@ def test_it_ends_after_its_last_day(people):
 def test_an_agent_holds_only_accepted_mandates_that_have_not_ended(people, accepted):
     def held(account):
         with people.database.transaction() as session:
-            found = queries.list_held_mandates(people.tx(session, as_person(account)))
-        return [(mandate["id"], mandate["account"]) for mandate in found]
+            family = list_first(session, account.subject, people.now)["family"]
+        return [(entry["id"], entry["account"]) for entry in family if entry["kind"] == "acts"]
 
     grant(people, item="residence-permit")
     assert held(people.agent) == [(accepted["id"], people.principal.subject)]
     assert held(people.principal) == []
     change(people, commands.end, people.principal, accepted)
     assert held(people.agent) == []
+
+
+def test_the_session_of_an_agent_for_twelve_people_has_all_their_mandates(people):
+    principals = [people.register() for _ in range(12)]
+    for principal in principals:
+        change(people, commands.accept, people.agent, grant(people, by=as_person(principal)))
+    with people.database.transaction() as session:
+        family = list_first(session, people.agent.subject, people.now)["family"]
+    assert {entry["account"] for entry in family} == {principal.subject for principal in principals}
 
 
 def test_an_offer_expires_after_two_weeks(people):

@@ -60,7 +60,6 @@ def test_only_the_owning_company_is_offered(link, lookup):
     assert "This belongs to 第7公司" in page.text
     (asked,) = (arguments for name, arguments, _ in rpc.calls if name.endswith("_owner"))
     assert tuple(asked)[: len(lookup) + 1] == (*lookup, {f"company:{n}": [] for n in range(1, 9)})
-    assert not rpc.of("identity.list_held_mandates")
     (press,) = presses(page)
     assert press.startswith("/account/companies/m-7/act")
     assert gateway.post(press).headers["location"] == link

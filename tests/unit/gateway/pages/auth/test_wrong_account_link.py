@@ -8,7 +8,6 @@ from html import unescape
 
 import pytest
 
-from chassis.domain.responses.guardianships import MAX_SESSION_MANDATES
 from gateway.rpc.calls import InternalError
 from onehall.contracts.errors import NotFound, NotPermitted
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client, web_session
@@ -42,19 +41,18 @@ def test_a_hidden_page_leads_whoever_may_see_it_to_sign_in(address: str, call: s
 
 
 @pytest.mark.parametrize("link", ["/cases/OH-7", "/drafts/7a0f9a52-6f0a-4d0b-9d3e-0e5d3c1b2a11/check"])
-def test_a_guardian_of_more_wards_than_the_session_has_opens_the_link_in_a_mail(link: str) -> None:
-    child = {"id": "m-7", "name": "李华", "item": None, "number": None, "account": "principal"}
-    newer = [child | {"id": f"n-{n}", "kind": "acts", "account": f"ward-{n}"} for n in range(MAX_SESSION_MANDATES)]
+def test_a_guardian_of_many_wards_opens_the_link_in_a_mail(link: str) -> None:
+    child = {"id": "m-7", "kind": "acts", "name": "李华", "item": None, "number": None, "account": "principal"}
+    newer = [child | {"id": f"n-{n}", "account": f"ward-{n}"} for n in range(11)]
 
     def find_owner(kind, key, companies, mandates):
         return {"account": mandates["m-7"]["account"], "mandate": "m-7"}
 
     answers = {
-        "identity.get_web_session": web_session() | {"family": newer},
+        "identity.get_web_session": web_session() | {"family": [*newer, child]},
         "cases.get_case_file": NotFound("case", "OH-7"),
         "cases.get_draft": NotFound("draft", "x"),
         "cases.get_link_owner": find_owner,
-        "identity.list_held_mandates": [*newer, child],
         "identity.get_acting": acting_for(),
     }
     rpc, gateway = signed_in(answers)

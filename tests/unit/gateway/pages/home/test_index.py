@@ -12,7 +12,7 @@ import pytest
 
 from gateway.i18n import CATALOGUES
 from services.cases.catalogue.themes import LIFE_EVENTS
-from tests.support.gateway.fakes import CASE, NAME, NO_CASES, FakeRpc, make_gateway_client, make_token
+from tests.support.gateway.fakes import CASE, NAME, NO_CASES, FakeRpc, make_gateway_client, make_token, web_session
 from tests.support.gateway.sessions import EMPTY, acting, acting_for, signed_in
 
 translate = CATALOGUES["en"]
@@ -66,6 +66,23 @@ def test_a_company_is_offered_services_for_businesses_and_no_life_events(subject
     assert ("/items/birth" in page) is not is_company
     assert ("孩子" in page) is not is_company
     assert ("/?audience=organisation" in page) is is_company
+
+
+@pytest.mark.parametrize("count", [5, 12])
+def test_an_agent_has_the_tasks_of_all_principals_and_a_short_list_of_them(count: int) -> None:
+    mandate = {"kind": "acts", "item": None, "number": None}
+    mandates = [mandate | {"id": f"m-{n}", "account": f"ward-{n}", "name": f"Ward {n}"} for n in range(count)]
+
+    def list_tasks(age, named):
+        return overview(family=[WAITING[0] | {"applicant": named["relatives"][-1]["account"]}])
+
+    session = web_session() | {"family": mandates}
+    answers = {"identity.get_web_session": session, "cases.get_guide": GUIDE, "cases.get_overview": list_tasks}
+    page = signed_in(answers)[1].get("/?lang=en").text
+    assert f"Ward {count - 1}" in page
+    assert "/cases/OH-1" in page
+    assert re.findall(r"/account/mandates/([^/]+)/act", page) == ["m-0", "m-1", "m-2", "m-3", "m-4"]
+    assert (translate("mandates.see-all") in page) is (count > 5)
 
 
 def test_anonymous_home_page_lists_life_events_and_themes_with_one_rpc() -> None:
