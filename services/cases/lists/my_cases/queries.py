@@ -86,7 +86,7 @@ def get_overview(
     if companies:
         overview["companies"] = todos.load_company_tasks(tx, companies, MAX_OF_COMPANIES)
     if relatives:
-        overview["family"] = todos.list_family_tasks(tx, relatives, MAX_OF_COMPANIES)
+        overview["family"] = todos.list_family_tasks(tx, relatives, MAX_WAITING)
     if found["booked"]:
         overview["bookings"] = get_own_bookings(tx, principals)
     return overview

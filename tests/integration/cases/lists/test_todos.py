@@ -129,6 +129,15 @@ def test_many_companies_cost_as_much_as_one_and_the_deadline_comes_first(do, cas
     assert len(found["counts"]) == len(filed)
 
 
+def test_an_agents_home_page_can_count_the_tasks_of_seven_principals(do):
+    filed = [file_case(do) for _ in range(7)]
+    for _, number in filed:
+        do(OFFICER, ask_applicant, number, "门牌号是多少？")
+    principals = [{"account": principal.subject, "items": [], "case": None} for principal, _ in filed]
+    tasks = do(ACCOUNTANT, get_overview, None, relatives=principals)["family"]
+    assert {task["number"] for task in tasks} == {number for _, number in filed}
+
+
 @pytest.mark.parametrize(("client", "account"), [("web", "another-person"), ("tax-software", "company:1")])
 def test_only_our_pages_ask_and_only_for_companies(do, client, account):
     with pytest.raises(NotPermitted):

@@ -85,6 +85,18 @@ def test_an_agent_has_the_tasks_of_all_principals_and_a_short_list_of_them(count
     assert (translate("mandates.see-all") in page) is (count > 5)
 
 
+@pytest.mark.parametrize("count", [5, 7])
+def test_more_than_five_tasks_of_principals_are_counted_and_linked(count: int) -> None:
+    mandate = {"id": "m-1", "kind": "acts", "account": "mother", "name": "周桂芳", "item": None, "number": None}
+    tasks = [WAITING[0] | {"applicant": "mother", "number": f"OH-{n}"} for n in range(count)]
+    answers = {"cases.get_guide": GUIDE, "cases.get_overview": overview(family=tasks)}
+    answers["identity.get_web_session"] = web_session() | {"family": [mandate]}
+    page = signed_in(answers)[1].get("/?lang=en").text
+    assert re.findall(r'href="/cases/OH-(\d)"', page) == list("01234")
+    assert ('href="/cases#family-todos"' in page) is (count > 5)
+    assert (translate("home.all-of", count=count) in page) is (count > 5)
+
+
 def test_anonymous_home_page_lists_life_events_and_themes_with_one_rpc() -> None:
     rpc = FakeRpc({"cases.get_guide": GUIDE})
     page = make_gateway_client(rpc).get("/?lang=en").text
